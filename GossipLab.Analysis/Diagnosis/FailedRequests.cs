@@ -248,8 +248,14 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
                 && found.At >= From && found.At <= Attempts[^1].At + MaxAttempt && !Authors.Contains(found.Author))
             .TakeLast(MaxAttempts)
             .Where(found => !facts.Servers.Append(found.Author).Any(member => WasAway(facts, member, found.At)))
+            .Where(found => found.At <= Attempts[^1].At || !IsRefusedNext(facts, found))
             .Select(found => found.Author).Distinct().Order(),
     ];
+
+    // A firewall that begins to reject connections resets the open ones, which is a fault of its own.
+    private static bool IsRefusedNext(LogFacts facts, LogEvent stall) => facts.Log.FailedRequests.Any(found =>
+        found.Kind == LogEventKind.RequestRefused && found.Author == stall.Author && found.At >= stall.At
+        && found.At - stall.At <= MaxAttempt);
 
     // Only a leader reports a connection that works, so that tells nothing about other agents.
     private TimeSpan? FindRepair(LogFacts facts) => Authors is [_] ? RaftPort.FindRepair(facts, Attempts) : null;

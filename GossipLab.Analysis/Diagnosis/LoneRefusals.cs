@@ -117,10 +117,14 @@ internal sealed class LoneRefusals(ClusterLog log)
         ?? Writes(lost.Author, LogEventKind.Following, lost.At, lost.At + 2 * Moment);
 
     private bool IsConfirmed(LogEvent loss, int[] others) => others.Any(other => Shares(other, loss.At))
-        || others.Append(loss.Author)
-            .Any(member => Writes(member, LogEventKind.PrimaryRefused, loss.At - 2 * Together, loss.At))
+        || others.Append(loss.Author).Any(member => WasRefusedLately(member, loss.At))
         || others.Count(other => _written.Of(other, loss.At, TimeSpan.MaxValue).Take(1)
             .Any(found => found.Kind == LogEventKind.Started)) >= MinRestarts;
+
+    // A primary that has been replaced no longer counts for the majority.
+    private bool WasRefusedLately(int member, TimeSpan at) => _written.Of(member, at - 2 * Together, at)
+        .LastOf(found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.Promoted)
+        is { Kind: LogEventKind.PrimaryRefused };
 
     private bool Shares(int member, TimeSpan at)
     {

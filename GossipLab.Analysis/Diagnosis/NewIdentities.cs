@@ -232,7 +232,7 @@ internal static class NewIdentities
         select new Interruption([start.Author], start.At, Until: null, IsOngoing: true)
         {
             Basis = TimeBasis.Latest,
-            Text = $"{facts.NameOf(start.Author)} was a primary, and has had a new id without slots since "
+            Text = $"{facts.NameOf(start.Author)} was a primary, and has had a new id since "
                 + $"{facts.TimeOf(start.At)}. No known line shows a failover, so requests to its slots fail, unless "
                 + "they were assigned again.",
         };

@@ -32,7 +32,10 @@ internal static class SilentMembers
             .Where(member => !absent.Contains(member) && facts.End - LastOf(facts, member) > Moment).ToList();
         var silent = quiet.FindAll(member => IsSilent(facts, member, LastOf(facts, member)));
         silent.AddRange(FindUnlisted(facts, [.. quiet.Except(silent)]));
-        var uninformed = quiet.Except(silent).Where(member => LacksVerdict(facts, member)).ToList();
+
+        // A verdict goes to the address that a node announces.
+        var uninformed = quiet.Except(silent).Except(facts.UnconfirmedAddresses.Select(change => change.Subject))
+            .Where(member => LacksVerdict(facts, member)).ToList();
         silent.AddRange(WithoutNeeded(facts, uninformed, absent));
         return [.. silent.Order().Select(member => Of(facts, member)), .. FindWithEmptyLog(facts, absent)];
     }

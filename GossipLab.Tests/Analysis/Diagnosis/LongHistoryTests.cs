@@ -118,4 +118,19 @@ public sealed class LongHistoryTests
     [Fact]
     public void Exchanges_that_stall_in_both_pools_are_no_closed_port_of_the_second() => Assert.DoesNotContain(
         Of("consul-large-packets-are-lost-in-both-pools").Incidents, one => one.Kind == FaultKind.SecondPool);
+
+    // n2 has no owner for 101 slots from 07:18:52 to 07:18:59. n4 had replaced a killed primary 13 s before.
+    [Fact]
+    public void A_primary_that_was_replaced_confirms_no_lost_majority() =>
+        Assert.Empty(Of("redis-slots-are-deleted-after-a-failover").State!.Absent);
+
+    [Fact]
+    public void A_node_with_a_wrong_address_can_miss_a_verdict_while_it_runs() =>
+        Assert.DoesNotContain("may be down", Of("redis-wrong-address-then-a-killed-replica").State?.Headline);
+
+    // c2 reaches no server until 07:15:44. From then on, s1 rejects the connections of the leader s3.
+    [Fact]
+    public void The_first_sign_of_the_next_fault_is_no_effect_of_the_last() => Assert.DoesNotContain(
+        Of("consul-client-is-blocked-then-a-follower").Interruptions,
+        one => one.Text.Contains("Requests of s3 on open connections"));
 }
