@@ -45,7 +45,7 @@ internal static partial class ConsulContainer
             && ServicesOf(whole.Text).DefaultIfEmpty(whole).Any(CannotSaveVariable))
         {
             yield return new(saved.Line, 1, ConfigurationNoteKind.Warning, "CONSUL_LOCAL_CONFIG", "is saved in "
-                + "/consul/config, which is read-only here. Mount a tmpfs there, or use -hcl instead");
+                + "/consul/config, which is read-only here. Use a file or -hcl instead");
         }
 
         if (plain.Contains("environment", StringComparison.Ordinal)
@@ -133,6 +133,6 @@ internal static partial class ConsulContainer
         RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex ReadOnlyRoot();
 
-    [GeneratedRegex("""/consul(?:/config)?/?(?:[\s:,"'\]}]|$)""", RegexOptions.NonBacktracking)]
+    [GeneratedRegex("""\W/consul(?:/config)?/?(?:[\s:,"'\]}]|$)""", RegexOptions.NonBacktracking)]
     private static partial Regex MountedFolder();
 }

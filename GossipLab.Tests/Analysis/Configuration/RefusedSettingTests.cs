@@ -119,13 +119,13 @@ public sealed class RefusedSettingTests
 
     // Source: docker-entrypoint.sh of Consul's image.
     [Theory]
-    [InlineData("", false)]
-    [InlineData("    tmpfs: [/consul/config]\n", true)]
-    public void A_read_only_container_cannot_save_the_variable_of_Consul(string mount, bool canBeChecked)
+    [InlineData("", true)]
+    [InlineData("    tmpfs: [/consul/config]\n", false)]
+    public void A_read_only_container_cannot_save_the_variable_of_Consul(string mount, bool isReadOnly)
     {
         var text = "services:\n  a:\n    image: hashicorp/consul:1.17\n    command: agent -server\n    environment:\n"
             + $"      CONSUL_LOCAL_CONFIG: '{{\"gossip_lan\":{{}}}}'\n    read_only: true\n{mount}";
 
-        Assert.Equal(canBeChecked, GossipConfiguration.Read(text).CanBeChecked);
+        Assert.Equal(isReadOnly, GossipConfiguration.Read(text).Unread.Any(note => note.Text.Contains("read-only")));
     }
 }
