@@ -82,7 +82,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             IsBehindAddressTranslation = isTranslated,
             MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
             RefusesWrites = answers.Exists(answer => answer.RefusesWrites),
-            AreAllSlotsServed = ServeAllSlots(answers),
+            AreAllSlotsServed = SlotClaims.AreAllServed(answers),
             GossipsOverUdp = answers.Exists(answer => answer.GossipsOverUdp),
             Outsider = IsContactForgotten(observers) ? Contact : null,
             StaleIds = answers.Exists(answer => answer.RemovesOnlyByCommand)
@@ -116,9 +116,6 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     }
 
     private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };
-
-    private static bool ServeAllSlots(List<PollAnswer> answers) =>
-        answers.TrueForAll(answer => answer.Outage is null) && answers.Sum(answer => answer.OwnShare) is 1;
 
     // A node that has forgotten all others tells nothing about them.
     private int[] FindWitnesses(int[] observers)
@@ -256,7 +253,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
 
             // The operator has removed it from every list, and the cluster works without it.
             _ when memory.Fate is Fate.Failed or Fate.Suspected =>
-                answers[0].RemovesOnlyByCommand && ServeAllSlots(answers) ? Fate.Unlisted : Fate.Failed,
+                answers[0].RemovesOnlyByCommand && SlotClaims.AreAllServed(answers) ? Fate.Unlisted : Fate.Failed,
 
             // Old versions of memberlist list a member that left as they list one that failed and was removed.
             { Removed: > 0 } => memory.Fate == Fate.Present ? Fate.Left : Fate.Unseen,
@@ -347,6 +344,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             IsPending = (!tally.Answers || isUnfinished) && condition != MemberCondition.Gone
                 && cluster.ProblemOf(member) is null,
             Doubters = tally.Others - tally.Alive,
+            DoubtsAllOthers = tally.Answers && Enumerable.Range(0, cluster.Count)
+                .All(other => other == member || cluster.BeliefOf(member, other).Belief != ObservedBelief.Alive),
             IsSuspected = tally.Suspect > 0,
             HasFailed = fate == Fate.Failed,
             HasLeft = fate == Fate.Left,

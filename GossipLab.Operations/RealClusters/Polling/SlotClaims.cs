@@ -6,6 +6,10 @@ namespace GossipLab.Operations.RealClusters.Polling;
 /// <summary>Compares the slots that members claim for themselves.</summary>
 internal static class SlotClaims
 {
+    /// <summary>Returns whether the nodes that gave some answers serve all slots between them.</summary>
+    public static bool AreAllServed(List<PollAnswer> answers) =>
+        answers.TrueForAll(answer => answer.Outage is null) && answers.Sum(answer => answer.OwnShare) is 1;
+
     /// <summary>
     /// Returns whether two members claim the same slot, and one does not believe the other alive. Answers are of
     /// different moments, so a slot that moves between connected members can also be claimed twice.

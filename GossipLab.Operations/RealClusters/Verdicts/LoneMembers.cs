@@ -18,8 +18,10 @@ internal static class LoneMembers
     {
         var answering = members.Where(member => member.Answers).ToList();
         var doubtedOnce = answering.FindAll(member => member is { Condition: MemberCondition.Disputed, Doubters: 1 });
-        return doubtedOnce.Count >= 2 && answering.Except(doubtedOnce).ToList() is [{ Doubters: 0 } only]
-            ? only : null;
+
+        // Two members that doubt each other give the same counts.
+        return doubtedOnce.Count >= 2
+            && answering.Except(doubtedOnce).ToList() is [{ Doubters: 0, DoubtsAllOthers: true } only] ? only : null;
     }
 
     /// <summary>Returns the one zone of all others that answer, if a member announces another; else null.</summary>

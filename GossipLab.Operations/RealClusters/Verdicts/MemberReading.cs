@@ -48,6 +48,9 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Number of members that answer and do not believe it alive.</summary>
     public int Doubters { get; init; }
 
+    /// <summary>Whether it answers, and believes no other member alive.</summary>
+    internal bool DoubtsAllOthers { get; init; }
+
     /// <summary>Whether a member that answers suspects it.</summary>
     public bool IsSuspected { get; init; }
 

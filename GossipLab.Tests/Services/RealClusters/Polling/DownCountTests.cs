@@ -92,7 +92,7 @@ public sealed class DownCountTests
     public void Nor_is_one_that_the_others_have_not_missed()
     {
         var member = new MemberReading("n0", MemberCondition.Disputed) { Doubters = 1, Zone = "dc1" };
-        var stray = new MemberReading("n2", MemberCondition.Healthy) { Zone = "dc2" };
+        var stray = new MemberReading("n2", MemberCondition.Healthy) { Zone = "dc2", DoubtsAllOthers = true };
         MemberReading[] members = [member, member with { Name = "n1" }, stray];
 
         Assert.Equal([0, 1], LoneMembers.WithoutStray(members).Select(one => one.Index));
@@ -103,10 +103,35 @@ public sealed class DownCountTests
     [Fact]
     public void The_only_member_that_doubts_the_others_is_named()
     {
-        var member = new MemberReading("n0", MemberCondition.Disputed) { Doubters = 1 };
-        MemberReading[] members = [member, member with { Name = "n1" }, new("n2", MemberCondition.Healthy)];
+        PolledMember[] all = [ServerOf(0, "dc1"), ServerOf(1, "dc1"), ServerOf(2, "dc1")];
 
-        Assert.Contains("Only n2 doubts the others. Look", ClusterVerdict.Of(members, new ClusterFacts()).Text);
+        Assert.Contains("Only n2 doubts the others. Look", VerdictOn(all, all, [all[2]]));
+    }
+
+    [Fact]
+    public void A_third_member_is_not_blamed_for_two_that_doubt_each_other()
+    {
+        PolledMember[] all = [ServerOf(0, "dc1"), ServerOf(1, "dc1"), ServerOf(2, "dc1")];
+        PolledMember[] first = [all[0], all[1] with { State = MemberState.Suspect }, all[2]];
+        PolledMember[] second = [all[0] with { State = MemberState.Suspect }, all[1], all[2]];
+
+        var text = VerdictOn(first, second, all);
+
+        Assert.Contains("Disputed: n0, n1", text);
+        Assert.DoesNotContain("Only n2", text);
+    }
+
+    private static string VerdictOn(params PolledMember[][] lists)
+    {
+        var cluster = new PolledCluster();
+        cluster.Add(lists[0]);
+        foreach (var (number, list) in lists.Index())
+        {
+            cluster.OnAnswered(number, new PollAnswer(null, list), default);
+        }
+
+        var (members, facts) = new MemberAssessor(cluster).Read(default);
+        return ClusterVerdict.Of(members, facts).Text;
     }
 
     private static PolledMember ServerOf(int number, string zone) =>
