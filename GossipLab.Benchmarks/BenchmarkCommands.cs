@@ -290,7 +290,7 @@ internal static class BenchmarkCommands
         command.SetAction(async (given, _) =>
         {
             var chosen = given.GetValue(seed) ?? Random.Shared.Next();
-            await Console.Out.WriteLineAsync($"seed {chosen}\n");
+            await Console.Out.WriteLineAsync($"seed {chosen}\n", CancellationToken.None);
             var scale = new TrustScale(given.GetValue(Quick), chosen, Console.Error);
             return await TrustRun.RunAsync(Checks(given.GetRequiredValue(only)), scale, Console.Out) ? 0 : 1;
         });

@@ -36,7 +36,8 @@ internal static class DiagnoseCommand
             }
 
             var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish()).WithSimulation();
-            await terminal.Out.WriteAsync(given.GetValue(json) ? Json(diagnosis) : DiagnosisReport.Write(diagnosis));
+            var answer = given.GetValue(json) ? Json(diagnosis) : DiagnosisReport.Write(diagnosis);
+            await terminal.Out.WriteAsync(answer, CancellationToken.None);
             return diagnosis.Verdict == DiagnosisVerdict.NoLog ? ExitCode.InvalidInput : ExitCode.Done;
         });
         return command;

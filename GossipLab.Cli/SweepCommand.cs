@@ -55,7 +55,8 @@ internal static class SweepCommand
             var isComplete = await RunAsync(ledger, store, scheduler, terminal, interrupt);
             if (!isComplete)
             {
-                await terminal.Notes.WriteLineAsync($"interrupted; {DescribeStored(path, store)}");
+                await terminal.Notes.WriteLineAsync(
+                    $"interrupted; {DescribeStored(path, store)}", CancellationToken.None);
             }
 
             Print(terminal, ledger); // First, so that a file that cannot be written does not cost the results.
@@ -85,7 +86,8 @@ internal static class SweepCommand
     {
         if (ledger.Done > 0)
         {
-            await terminal.Notes.WriteLineAsync($"{ledger.Done} runs loaded from an earlier sweep");
+            await terminal.Notes.WriteLineAsync(
+                $"{ledger.Done} runs loaded from an earlier sweep", CancellationToken.None);
         }
 
         var id = SweepArchive.IdOf(ledger.Plan);

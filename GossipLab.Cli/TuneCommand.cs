@@ -133,7 +133,8 @@ internal static class TuneCommand
         if (given.GetValue(Check) && (given.GetValue(DetectWithin) is null || lacksBandwidth))
         {
             await terminal.Notes.WriteLineAsync("warning: where --detect-within or --max-bandwidth is missing, "
-                + "these limits follow the settings in the file, so slower or more expensive settings pass");
+                + "these limits follow the settings in the file, so slower or more expensive settings pass",
+                CancellationToken.None);
         }
 
         var reports = new List<GroupReport>();
@@ -144,7 +145,7 @@ internal static class TuneCommand
             await SearchAsync(runner, given, terminal, interrupt);
             if (runner.Read(TuningPicture.Of) is not { IsComplete: true, Best: { } best } picture)
             {
-                await terminal.Notes.WriteLineAsync("interrupted; nothing was changed");
+                await terminal.Notes.WriteLineAsync("interrupted; nothing was changed", CancellationToken.None);
                 return ExitCode.Interrupted;
             }
 
@@ -164,7 +165,8 @@ internal static class TuneCommand
         var code = GroupReport.Print(reports, given.GetValue(Json), terminal.Out);
         if (given.GetValue(Write))
         {
-            await terminal.Notes.WriteLineAsync(wanted is null ? $"{path} was not changed" : file.Write(wanted));
+            var result = wanted is null ? $"{path} was not changed" : file.Write(wanted);
+            await terminal.Notes.WriteLineAsync(result, CancellationToken.None);
         }
 
         return code;

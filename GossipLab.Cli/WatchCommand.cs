@@ -115,7 +115,8 @@ internal static class WatchCommand
             var refusal = await poller.FindMembersAsync(addresses, interrupt);
             if (poller.ContactProblem?.Kind == ReachProblemKind.OtherProgram)
             {
-                await terminal.Notes.WriteLineAsync($"{addresses[0]} is a port of Redis. --redis saves this search.");
+                await terminal.Notes.WriteLineAsync(
+                    $"{addresses[0]} is a port of Redis. --redis saves this search.", CancellationToken.None);
                 poller = PollerOf(isRedis: true);
                 refusal = await poller.FindMembersAsync(addresses, interrupt);
             }

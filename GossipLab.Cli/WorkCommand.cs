@@ -20,7 +20,8 @@ internal static class WorkCommand
             var cluster = FarmOptions.Read(given)!; // A required option.
             var cores = given.GetValue(workers) ?? Math.Clamp(Environment.ProcessorCount, 1, 64);
             await terminal.Notes.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture, $"simulates up to {cores} runs at the same time; Ctrl+C ends it"));
+                CultureInfo.InvariantCulture, $"simulates up to {cores} runs at the same time; Ctrl+C ends it"),
+                CancellationToken.None);
             await WorkerCluster.WorkAsync(cluster, cores, terminal.Notes.WriteLine, interrupt);
             return ExitCode.Done;
         });

@@ -38,7 +38,8 @@ internal static class Program
             var errors = await SiteWriter.WriteAsync(options, folder, Console.Out, cancel);
             foreach (var error in errors)
             {
-                await Console.Error.WriteLineAsync($"GossipLab.Site : error : {error}"); // The form that MSBuild shows.
+                // The form that MSBuild shows.
+                await Console.Error.WriteLineAsync($"GossipLab.Site : error : {error}", CancellationToken.None);
             }
 
             return errors.Count == 0 ? 0 : 1;

@@ -5,7 +5,7 @@
 
 FROM ubuntu:26.04 AS build
 RUN apt-get update \
- && apt-get install -y --no-install-recommends ca-certificates dotnet-sdk-10.0 \
+ && apt-get install -y --no-install-recommends ca-certificates dotnet-sdk-11.0 \
  && rm -rf /var/lib/apt/lists/*
 ENV DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 WORKDIR /source
@@ -36,7 +36,7 @@ RUN dotnet publish GossipLab.Cli/GossipLab.Cli.csproj -c Release -p:UseAppHost=f
 
 FROM ubuntu:26.04 AS runtime
 RUN apt-get update \
- && apt-get install -y --no-install-recommends aspnetcore-runtime-10.0 \
+ && apt-get install -y --no-install-recommends aspnetcore-runtime-11.0 \
  && rm -rf /var/lib/apt/lists/* \
  && useradd --system --uid 10001 --no-create-home --shell /usr/sbin/nologin gossiplab \
  && install -d -o gossiplab -g gossiplab /data

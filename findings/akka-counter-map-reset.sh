@@ -29,7 +29,7 @@ cd "$work"
 cat > lab.csproj <<'END'
 <Project Sdk="Microsoft.NET.Sdk">
   <PropertyGroup>
-    <OutputType>Exe</OutputType><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
+    <OutputType>Exe</OutputType><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
   </PropertyGroup>
   <ItemGroup><PackageReference Include="Akka.DistributedData" Version="[1.5.75]" /></ItemGroup>
 </Project>
@@ -55,7 +55,7 @@ Console.WriteLine($"both deltas combined: {replica.MergeDelta(both)["k"]}");
 END
 
 nice -n 10 dotnet build -nodeReuse:false -p:UseSharedCompilation=false > build.log 2>&1 || { cat build.log; exit 1; }
-seen=$(nice -n 10 dotnet bin/Debug/net10.0/lab.dll)
+seen=$(nice -n 10 dotnet bin/Debug/net11.0/lab.dll)
 expected='A itself: 1
 full state: 10
 two deltas: 1

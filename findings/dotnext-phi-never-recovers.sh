@@ -26,7 +26,7 @@ cd "$work"
 cat > lab.csproj <<'END_OF_PROJECT'
 <Project Sdk="Microsoft.NET.Sdk">
   <PropertyGroup>
-    <OutputType>Exe</OutputType><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
+    <OutputType>Exe</OutputType><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
     <InvariantGlobalization>true</InvariantGlobalization>
   </PropertyGroup>
   <ItemGroup><PackageReference Include="DotNext.Net.Cluster" Version="[6.12.2]" /></ItemGroup>
@@ -51,7 +51,7 @@ foreach (var silence in new[] { 4, 5 })
 END_OF_CODE
 
 nice -n 10 dotnet build -nodeReuse:false -p:UseSharedCompilation=false > build.log 2>&1 || { cat build.log; exit 1; }
-seen=$(nice -n 10 dotnet bin/Debug/net10.0/lab.dll)
+seen=$(nice -n 10 dotnet bin/Debug/net11.0/lab.dll)
 expected='silent for 4 s: phi 10.8, after 60 more heartbeats 0.3
 silent for 5 s: phi 21.2, after 60 more heartbeats Infinity'
 

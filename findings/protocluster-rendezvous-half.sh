@@ -28,7 +28,7 @@ cd "$work"
 cat > lab.csproj <<'END_OF_PROJECT'
 <Project Sdk="Microsoft.NET.Sdk">
   <PropertyGroup>
-    <OutputType>Exe</OutputType><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
+    <OutputType>Exe</OutputType><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
   </PropertyGroup>
   <ItemGroup><PackageReference Include="Proto.Cluster" Version="[1.8.0]" /></ItemGroup>
 </Project>
@@ -54,7 +54,7 @@ static IEnumerable<double> Shares(Member[] members)
 END_OF_CODE
 
 nice -n 10 dotnet build -nodeReuse:false -p:UseSharedCompilation=false > build.log 2>&1 || { cat build.log; exit 1; }
-seen=$(nice -n 10 dotnet bin/Debug/net10.0/lab.dll)
+seen=$(nice -n 10 dotnet bin/Debug/net11.0/lab.dll)
 expected='2 members: 50 50 percent
 3 members: 50 25 25 percent
 4 members: 25 13 13 50 percent

@@ -28,7 +28,7 @@ cd "$work"
 cat > lab.csproj <<'END'
 <Project Sdk="Microsoft.NET.Sdk">
   <PropertyGroup>
-    <OutputType>Exe</OutputType><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
+    <OutputType>Exe</OutputType><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
   </PropertyGroup>
   <ItemGroup><PackageReference Include="StackExchange.Redis" Version="[3.4.35]" /></ItemGroup>
 </Project>
@@ -95,7 +95,7 @@ string Text(string text) => $"${text.Length}\r\n{text}\r\n";
 END
 
 nice -n 10 dotnet build -nodeReuse:false -p:UseSharedCompilation=false > build.log 2>&1 || { cat build.log; exit 1; }
-seen=$(nice -n 10 dotnet bin/Debug/net10.0/lab.dll)
+seen=$(nice -n 10 dotnet bin/Debug/net11.0/lab.dll)
 expected='listed: A C(possibly failed) D(replica)
 nodes with IsFail: 0
 D: ParentNodeId is B, Parent is null

@@ -132,7 +132,7 @@ internal static class WrongAddresses
             is [var only] ? only : null).ToList();
         var misdirected = facts.Problems.Where(found => found.Kind == LogEventKind.UnexpectedPing
                 && hosts[found.Subject] is { } host && found.Address >= 0 && facts.AddressOf(found) == host
-                && (hosts[found.Author] == host || !facts.Log.Members[found.Author].Addresses.Any()))
+                && (hosts[found.Author] == host || facts.Log.Members[found.Author].Addresses.Count == 0))
             .DistinctBy(found => found.Subject).Where(found => IsRunningAfter(facts, found)).ToList();
         if (misdirected.Count == 0)
         {

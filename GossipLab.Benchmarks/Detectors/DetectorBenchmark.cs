@@ -36,7 +36,8 @@ internal static class DetectorBenchmark
             }
             catch (Win32Exception missing)
             {
-                await Console.Error.WriteLineAsync($"{missing.Message}\nInstall it, or leave it out with --only.");
+                await Console.Error.WriteLineAsync(
+                    $"{missing.Message}\nInstall it, or leave it out with --only.", CancellationToken.None);
                 return 2;
             }
         });

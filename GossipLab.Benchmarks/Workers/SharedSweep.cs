@@ -74,11 +74,19 @@ internal sealed class SharedSweep : IDisposable
         return archive.List().Sum(sweep => sweep.Runs);
     }
 
+    /// <summary>Waits for a task for at most some milliseconds, and returns whether it has ended.</summary>
+    public static async Task<bool> EndsWithinAsync(Task end, int milliseconds)
+    {
+        var limited = end.WaitAsync(TimeSpan.FromMilliseconds(milliseconds));
+        await limited.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return end.IsCompleted;
+    }
+
     /// <summary>Waits until a share of the runs is stored or the sweep has ended, and returns their number.</summary>
     public async Task<int> UntilStoredAsync(string kept, double share, Task end)
     {
         var runs = 0;
-        while (runs < share * Plan.Points * Plan.Seeds && await Task.WhenAny(end, Task.Delay(100)) != end)
+        while (runs < share * Plan.Points * Plan.Seeds && !await EndsWithinAsync(end, 100))
         {
             runs = File.Exists(PathOf($"{kept}-wal")) ? RunsIn(kept) : 0;
         }

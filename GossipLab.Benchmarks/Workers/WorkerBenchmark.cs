@@ -78,7 +78,7 @@ internal static partial class WorkerBenchmark
         var coordinator = sweep.Start(kept);
         var workers = new[] { sweep.Help(), sweep.Help() };
         var end = coordinator.EndAsync();
-        while (await Task.WhenAny(end, Task.Delay(random.Next(2_000, 12_000))) != end && killed.Sum() < kills)
+        while (!await SharedSweep.EndsWithinAsync(end, random.Next(2_000, 12_000)) && killed.Sum() < kills)
         {
             var victim = random.Next(3);
             if (victim < workers.Length)
@@ -114,12 +114,12 @@ internal static partial class WorkerBenchmark
         using var first = sweep.Help();
         using var second = sweep.Help();
         var end = coordinator.EndAsync();
-        while (await Task.WhenAny(end, Task.Delay(random.Next(2_000, 12_000))) != end && frozen.Sum() < freezes)
+        while (!await SharedSweep.EndsWithinAsync(end, random.Next(2_000, 12_000)) && frozen.Sum() < freezes)
         {
             var victim = new[] { first, second, coordinator }[random.Next(3)];
             frozen[victim == coordinator ? 1 : 0]++;
             victim.Freeze();
-            await Task.WhenAny(end, Task.Delay(random.Next(2_000, 25_000)));
+            await SharedSweep.EndsWithinAsync(end, random.Next(2_000, 25_000));
             victim.Resume();
         }
 

@@ -47,7 +47,8 @@ internal static class AddCommand
     {
         if (part.Files.Count == 0)
         {
-            await terminal.Out.WriteLineAsync($"This build contains the part \"{part.Name}\" already.");
+            await terminal.Out.WriteLineAsync(
+                $"This build contains the part \"{part.Name}\" already.", CancellationToken.None);
             return ExitCode.Done;
         }
 
@@ -62,7 +63,7 @@ internal static class AddCommand
             return ExitCode.Interrupted;
         }
 
-        await terminal.Out.WriteLineAsync($"The part \"{part.Name}\" is in {part.Folder}");
+        await terminal.Out.WriteLineAsync($"The part \"{part.Name}\" is in {part.Folder}", CancellationToken.None);
         return ExitCode.Done;
     }
 }

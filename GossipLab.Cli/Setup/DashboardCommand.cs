@@ -58,7 +58,8 @@ internal static class DashboardCommand
         var port = await DashboardPort.FindAsync(request.Port, canReuse: request.Settings.Length == 0);
         if (port.HasDashboard)
         {
-            await terminal.Out.WriteLineAsync($"GossipLab is already running at {port.Address}");
+            await terminal.Out.WriteLineAsync(
+                $"GossipLab is already running at {port.Address}", CancellationToken.None);
             Show(port, request, terminal);
             return ExitCode.Done;
         }
@@ -66,7 +67,7 @@ internal static class DashboardCommand
         if (request.Port is null && port.Number != DashboardPort.Usual)
         {
             await terminal.Notes.WriteLineAsync($"Port {DashboardPort.Usual} is in use. "
-                + "The browser keeps your labs and progress apart for each port.");
+                + "The browser keeps your labs and progress apart for each port.", interrupt);
         }
 
         string[] settings =

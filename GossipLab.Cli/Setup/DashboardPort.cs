@@ -61,7 +61,7 @@ internal sealed record DashboardPort(int Number, bool HasDashboard)
         attempt.Completed += (_, _) => completed.TrySetResult();
         if (socket.ConnectAsync(attempt))
         {
-            await Task.WhenAny(completed.Task, Task.Delay(MaxConnectTime));
+            await completed.Task.WaitAsync(MaxConnectTime).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         return socket.Connected;

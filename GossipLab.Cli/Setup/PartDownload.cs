@@ -29,7 +29,7 @@ internal sealed class PartDownload(OptionalPart part, string source, TextWriter 
         foreach (var files in part.Files.Where(file => !IsKept(file)).GroupBy(file => (file.Package, file.Version)))
         {
             var name = $"{files.Key.Package} {files.Key.Version}";
-            await notes.WriteLineAsync($"fetching {name}");
+            await notes.WriteLineAsync($"fetching {name}", cancel);
             try
             {
                 using var content = new MemoryStream(await FetchAsync(files.First(), cancel));

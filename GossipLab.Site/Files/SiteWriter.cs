@@ -40,7 +40,7 @@ internal static class SiteWriter
             return errors;
         }
 
-        await log.WriteLineAsync($"Simulating the other seeds of {lessons.Count} lessons and stories…");
+        await log.WriteLineAsync($"Simulating the other seeds of {lessons.Count} lessons and stories…", cancel);
         var assets = new SiteFiles();
         StoredRuns.Add(assets, catalog, lessons, cancel);
         var screens = ScreenPage.ListAll(lessons);
@@ -57,7 +57,8 @@ internal static class SiteWriter
         }
 
         output.Replace(site);
-        await log.WriteLineAsync($"{site.All.Count:N0} files, {site.All.Sum(file => file.Value.Length) / 1e6:0.0} MB.");
+        await log.WriteLineAsync(
+            $"{site.All.Count:N0} files, {site.All.Sum(file => file.Value.Length) / 1e6:0.0} MB.", CancellationToken.None);
         return [];
     }
 
@@ -73,7 +74,7 @@ internal static class SiteWriter
     [
         .. catalog.Errors.Distinct().Select(one => $"{one.File}, {one.Error}"),
         .. from slug in only
-           where catalog.Find(slug) is null && !catalog.Errors.Any() // It may be in a file with an error.
+           where catalog.Find(slug) is null && catalog.Errors.Count == 0 // It may be in a file with an error.
            select $"Only: there is no lesson \"{slug}\". There are: "
                + string.Join(' ', catalog.Stories.Concat(catalog.All).Select(lesson => lesson.Slug)),
         .. from lesson in lessons

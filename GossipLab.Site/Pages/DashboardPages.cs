@@ -67,7 +67,7 @@ internal static class DashboardPages
         <h2>How to get it</h2>
         <ol>
         <li>Unpack {Link(from, "/docs/guide/download", "the download")} for your system and start
-        <code>gossiplab</code>. Or, with the .NET 10 SDK and the source code, run
+        <code>gossiplab</code>. Or, with the .NET 11 SDK and the source code, run
         <code>dotnet run --project GossipLab.Web</code>.</li>
         <li>Open <a id="local" href="http://localhost:5080{route}">localhost:5080{route.TrimEnd('/')}</a>.</li>
         </ol>

@@ -217,7 +217,7 @@ public sealed class DesignJourneys(BrowserFixture browser)
         await using var output = new StringWriter();
         await CommandLine.RunAsync(["simulate", file, "--until", "60000"], new Terminal(output, TextWriter.Null),
             TestContext.Current.CancellationToken);
-        var zones = JsonDocument.Parse($"{output}").RootElement.GetProperty("firstCrash").GetProperty("zones");
+        var zones = JsonElement.Parse($"{output}").GetProperty("firstCrash").GetProperty("zones");
         return TimeSpan.FromMilliseconds(zones[zone].GetProperty("knownAfterMs").GetDouble());
     }
 }

@@ -36,7 +36,7 @@ public sealed class CommandLineTests : IDisposable
         var code = await RunAsync("simulate", Put("hello.json", ScenarioJson.Write(scenario)), "--until", "5000");
 
         Assert.Equal(ExitCode.Done, code);
-        Assert.Equal($"{hash}", JsonDocument.Parse($"{_out}").RootElement.GetProperty("hash").GetString());
+        Assert.Equal($"{hash}", JsonElement.Parse($"{_out}").GetProperty("hash").GetString());
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class CommandLineTests : IDisposable
 
         await RunAsync("simulate", Put("drawn.json", ScenarioJson.Write(drawn)), "--until", "60000");
 
-        var crash = JsonDocument.Parse($"{_out}").RootElement.GetProperty("firstCrash");
+        var crash = JsonElement.Parse($"{_out}").GetProperty("firstCrash");
         Assert.Equal("n2", $"{crash.GetProperty("node")}");
         Assert.Equal(["Frankfurt", "Virginia"], shown.Zones.Select(zone => zone.Zone));
         Assert.Equal(shown.Zones.Select(zone => zone.After!.Value.TotalMilliseconds),
@@ -80,7 +80,7 @@ public sealed class CommandLineTests : IDisposable
         var code = await RunAsync("simulate", Cases.PathOf("split-for-ever.gossiplab.json"), "--until", "300000");
 
         Assert.Equal(ExitCode.NotWhole, code);
-        var members = JsonDocument.Parse($"{_out}").RootElement.GetProperty("members");
+        var members = JsonElement.Parse($"{_out}").GetProperty("members");
         Assert.False(members.GetProperty("isWhole").GetBoolean());
         Assert.Equal(["n0, n1", "n2, n3"], members.GetProperty("groups").EnumerateArray().Select(one => $"{one}"));
         Assert.Equal(4, members.GetProperty("falseDeaths").GetInt32());
@@ -107,7 +107,7 @@ public sealed class CommandLineTests : IDisposable
         var code = await RunAsync("simulate", Put("added.json", Scenario), "--until", "20000");
 
         Assert.Equal(ExitCode.NotWhole, code);
-        var missing = JsonDocument.Parse($"{_out}").RootElement.GetProperty("members").GetProperty("missing");
+        var missing = JsonElement.Parse($"{_out}").GetProperty("members").GetProperty("missing");
         Assert.Contains(missing.EnumerateArray(), one => $"{one.GetProperty("node")}" == "n3"
             && $"{one.GetProperty("at")}" == "n0-n2" && one.GetProperty("sinceMs").GetDouble() == 2_000);
     }
@@ -118,7 +118,7 @@ public sealed class CommandLineTests : IDisposable
         var code = await RunAsync("simulate", "crash-detection", "--until", "30000");
 
         Assert.Equal(ExitCode.Done, code);
-        var members = JsonDocument.Parse($"{_out}").RootElement.GetProperty("members");
+        var members = JsonElement.Parse($"{_out}").GetProperty("members");
         Assert.Equal("n0-n2, n4-n31", $"{Assert.Single(members.GetProperty("groups").EnumerateArray())}");
     }
 
@@ -265,8 +265,8 @@ public sealed class CommandLineTests : IDisposable
     {
         var terminal = new Terminal(_out, _notes);
 
-        await terminal.Out.WriteAsync(text);
-        await terminal.Notes.WriteLineAsync(text);
+        await terminal.Out.WriteAsync(text, TestContext.Current.CancellationToken);
+        await terminal.Notes.WriteLineAsync(text, TestContext.Current.CancellationToken);
 
         Assert.Equal(shown, $"{_out}");
         Assert.Equal(shown + Environment.NewLine, $"{_notes}");

@@ -34,7 +34,7 @@ public sealed class TuneCommandTests : IDisposable
 
         var code = await RunAsync("--nodes", "20", "--json", "--workers", "3");
 
-        var json = JsonDocument.Parse($"{_out}").RootElement;
+        var json = JsonElement.Parse($"{_out}");
         Assert.Equal(ExitCode.Done, code);
         Assert.Equal(advice.Sentence, json.GetProperty("answer").GetString());
         Assert.Equal(picture.Given!.FalseDeaths.PerDay.Value,
@@ -137,7 +137,7 @@ public sealed class TuneCommandTests : IDisposable
         await File.WriteAllTextAsync(_file, Nodes, TestContext.Current.CancellationToken);
 
         var check = await RunAsync("--nodes", "3", "--pause", "9", "--check", "--json");
-        var json = JsonDocument.Parse($"{_out}").RootElement;
+        var json = JsonElement.Parse($"{_out}");
         await RunAsync("--nodes", "3", "--pause", "9", "--write");
 
         Assert.Equal((ExitCode.BreaksLimit, 2), (check, json.GetProperty("groups").GetArrayLength()));
@@ -295,7 +295,7 @@ public sealed class TuneCommandTests : IDisposable
 
         var code = await RunAsync(option, "5", "--json");
 
-        var json = JsonDocument.Parse($"{_out}").RootElement;
+        var json = JsonElement.Parse($"{_out}");
         Assert.StartsWith(start, json.GetProperty("answer").GetString(), StringComparison.Ordinal);
         Assert.Equal((ExitCode.Undecided, "undecided"), (code, json.GetProperty("verdict").GetString()));
     }

@@ -71,7 +71,7 @@ public sealed class WatchCommandTests : IDisposable
         await ChildNode.UntilAsync(
             async () => await RunAsync("watch", agents.AddressOf(0), "--once", "--json") == ExitCode.Done);
 
-        var line = JsonDocument.Parse($"{_out}".Trim().Split('\n')[^1]).RootElement;
+        var line = JsonElement.Parse($"{_out}".Trim().Split('\n')[^1]);
         Assert.Equal("healthy", $"{line.GetProperty("verdict")}");
         Assert.True(line.GetProperty("agree").GetBoolean());
         var last = line.GetProperty("members").EnumerateArray().Last();

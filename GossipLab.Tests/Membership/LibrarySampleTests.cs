@@ -28,7 +28,7 @@ public sealed partial class LibrarySampleTests
             await DotnetAsync("build", project, $"-p:RestorePackagesPath={Path.Combine(folder.FullName, "cache")}");
 
             using var sample = await LoggedProcess.StartAsync(
-                "dotnet", [Path.Combine(project, "bin/Debug/net10.0/sample.dll"), agents.AddressOf(0)], "Joined n1 ");
+                "dotnet", [Path.Combine(project, "bin/Debug/net11.0/sample.dll"), agents.AddressOf(0)], "Joined n1 ");
             await agents.UntilLoggedAsync(1, "hello from .NET");
             await agents.RunAsync(2, "leave");
             await sample.UntilAsync("Left n2 ");

@@ -16,13 +16,10 @@ internal static class BrowserFiles
 
     /// <summary>
     /// Returns the text of a field as a stream, because it may be longer than a message may be. The stream of an empty
-    /// field contains a line break.
+    /// field contains a line break. Returns null if the page was closed.
     /// </summary>
-    public static async Task<IJSStreamReference> ReadTextAsync(this IJSRuntime js, ElementReference field)
-    {
-        await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);
-        return await module.InvokeAsync<IJSStreamReference>("read", field);
-    }
+    public static Task<IJSStreamReference?> ReadTextAsync(this IJSRuntime js, ElementReference field) =>
+        js.CallModuleAsync<IJSStreamReference>(Module, "read", field);
 
     /// <summary>Downloads a text as a file.</summary>
     public static Task SaveAsync(

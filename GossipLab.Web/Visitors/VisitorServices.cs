@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Claims;
 using GossipLab.Labs.Visitors;
 using Microsoft.AspNetCore.Components.Authorization;
@@ -30,6 +31,7 @@ internal static class VisitorServices
 /// Sets the <see cref="Visitor"/> of a circuit before its first component is created, and updates it when the browser
 /// connects or disconnects, or when the visitor signs out on another page.
 /// </summary>
+[SuppressMessage("Usage", "BL0013", Justification = "A sign-in loads a new page, and SignIns reports a sign-out.")]
 internal sealed class VisitorCircuit(
     Visitor visitor, AuthenticationStateProvider state, SignIns signIns, IServiceProvider services) : CircuitHandler
 {

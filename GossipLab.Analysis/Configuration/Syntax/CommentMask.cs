@@ -107,11 +107,11 @@ internal static partial class CommentMask
 
     private static void Blank(Span<char> comment)
     {
-        foreach (ref var letter in comment)
+        for (var at = 0; at < comment.Length; at++)
         {
-            if (letter is not ('\n' or '\r'))
+            if (comment[at] is not ('\n' or '\r'))
             {
-                letter = ' ';
+                comment[at] = ' ';
             }
         }
     }

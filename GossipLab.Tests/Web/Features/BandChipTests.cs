@@ -87,7 +87,7 @@ public sealed class BandChipTests : MudContext
     {
         var module = JSInterop.SetupModule(Module);
         module.Mode = JSRuntimeMode.Loose;
-        module.Setup<bool>("isOn", _ => true).SetResult(isOn);
+        module.Setup<bool?>("isOn", _ => true).SetResult(isOn);
         return module;
     }
 }

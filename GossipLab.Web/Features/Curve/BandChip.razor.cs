@@ -9,9 +9,10 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Curve;
 
 /// <summary>The progress of the runs with other seeds, and the percentile of this run among them.</summary>
-public sealed partial class BandChip(IJSRuntime js) : IAsyncDisposable
+public sealed partial class BandChip(IJSRuntime js) : IDisposable
 {
-    private IJSObjectReference? _module;
+    private const string Module = "./js/lab/choices.mjs";
+
     private bool? _stored; // Null until the browser has returned the stored choice.
     private bool _isDisposed;
     private (SpreadBand?, Instant, Instant?) _judged;
@@ -42,11 +43,7 @@ public sealed partial class BandChip(IJSRuntime js) : IAsyncDisposable
         }
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        _isDisposed = true;
-        await BrowserObjects.ReleaseAsync(_module);
-    }
+    public void Dispose() => _isDisposed = true;
 
     protected override void OnParametersSet()
     {
@@ -62,9 +59,7 @@ public sealed partial class BandChip(IJSRuntime js) : IAsyncDisposable
     {
         if (firstRender)
         {
-            _module = await js.InvokeAsync<IJSObjectReference>("import", "./js/lab/choices.mjs");
-            var isOn = !_isDisposed && await _module.InvokeAsync<bool>("isOn", BrowserKeys.Band, true);
-            if (!_isDisposed)
+            if (await js.CallModuleAsync<bool?>(Module, "isOn", BrowserKeys.Band, true) is { } isOn && !_isDisposed)
             {
                 _stored = isOn;
                 Service.SetOn(isOn);
@@ -73,7 +68,7 @@ public sealed partial class BandChip(IJSRuntime js) : IAsyncDisposable
         else if (_stored is { } kept && kept != Service.IsOn && !_isDisposed)
         {
             _stored = Service.IsOn;
-            await _module!.InvokeVoidAsync("keep", BrowserKeys.Band, Service.IsOn);
+            await js.CallModuleAsync(Module, "keep", BrowserKeys.Band, Service.IsOn);
         }
     }
 

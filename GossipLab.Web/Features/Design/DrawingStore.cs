@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;
 using Microsoft.JSInterop;
@@ -49,6 +50,7 @@ internal sealed class DrawingStore(IJSRuntime js, string query, Action refused) 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => BrowserObjects.ReleaseAsync(_module);
 
+    [SuppressMessage("Usage", "BL0016", Justification = "Its callers handle a closed page.")]
     private async Task<IJSObjectReference> ModuleAsync() =>
         _module ??= await js.InvokeAsync<IJSObjectReference>("import", Module);
 }

@@ -1,6 +1,8 @@
+using System.Diagnostics.CodeAnalysis;
 using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using GossipLab.Services.Files;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -16,8 +18,7 @@ internal static class BrowserLogs
     /// <summary>Returns the files of the file field in a form.</summary>
     public static async Task<IReadOnlyList<LogUpload>> FilesAsync(IJSRuntime js, ElementReference input)
     {
-        await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);
-        var files = await module.InvokeAsync<ChosenFile[]>("list", input);
+        var files = await js.CallModuleAsync<ChosenFile[]>(Module, "list", input) ?? [];
         return [.. files.Select(ToUpload)];
 
         LogUpload ToUpload(ChosenFile file, int index) =>
@@ -30,9 +31,8 @@ internal static class BrowserLogs
     /// <summary>Returns the text of a field; an empty list if there is none.</summary>
     public static async Task<IReadOnlyList<LogUpload>> TextAsync(IJSRuntime js, ElementReference field)
     {
-        await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);
-        var text = await module.InvokeAsync<IJSStreamReference>("readField", field);
-        return text.Length <= EmptyLength ? [] :
+        var text = await js.CallModuleAsync<IJSStreamReference>(Module, "readField", field);
+        return text is not { Length: > EmptyLength } ? [] :
         [
             new LogUpload(DiagnoseText.Pasted, text.Length, cancel => OpenAsync(text, cancel)),
         ];
@@ -40,6 +40,7 @@ internal static class BrowserLogs
 
     private const int EmptyLength = 20; // Of an empty text, compressed.
 
+    [SuppressMessage("Usage", "BL0016", Justification = "An upload must fail, not end early, if its page is closed.")]
     private static async IAsyncEnumerable<Stream> PartsAsync(IJSRuntime js, (ElementReference Input, int Index) place,
         ChosenFile file, [EnumeratorCancellation] CancellationToken cancel)
     {

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json;
 using GossipLab.Core.Primitives;
@@ -46,6 +47,7 @@ public sealed class LessonFiles(IJSRuntime js) : IAsyncDisposable
         await BrowserObjects.ReleaseAsync(_module);
     }
 
+    [SuppressMessage("Usage", "BL0016", Justification = "Its callers handle a closed page.")]
     private async Task<IJSObjectReference> ModuleAsync() =>
         _module ??= await js.InvokeAsync<IJSObjectReference>("import", Module);
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using GossipLab.Web.Resources;
 using Microsoft.JSInterop;
 
@@ -37,6 +38,7 @@ public sealed class LessonProgress(IJSRuntime js) : IAsyncDisposable
         await BrowserObjects.ReleaseAsync(_module);
     }
 
+    [SuppressMessage("Usage", "BL0016", Justification = "Its callers handle a closed page.")]
     private async Task<IJSObjectReference> ModuleAsync() =>
         _module ??= await js.InvokeAsync<IJSObjectReference>("import", "./js/lab/progress.mjs");
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Teaching.Classes;
@@ -64,6 +65,7 @@ public sealed partial class ClassSheetsPage(
     private string LinkOf(Lesson lesson, int step, ulong seed) =>
         Navigation.ToAbsoluteUri(PageRoutes.Exercise(lesson.Slug, step, seed)).AbsoluteUri;
 
+    [SuppressMessage("Usage", "BL0012", Justification = "Each sheet is shown as soon as it is ready.")]
     private async Task PrepareAsync(int count)
     {
         _count = count;

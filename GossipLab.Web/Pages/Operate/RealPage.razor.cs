@@ -95,7 +95,6 @@ public sealed partial class RealPage(
         _state = FormState.Looking;
         _attachError = null;
         _looking = looking;
-        StateHasChanged();
         try
         {
             Open(await clusters.AttachAsync(request, visitor, looking.Token));
@@ -130,7 +129,6 @@ public sealed partial class RealPage(
 
         _state = FormState.Starting;
         _error = null;
-        StateHasChanged();
         try
         {
             Open(await clusters.OpenAsync(options, visitor));

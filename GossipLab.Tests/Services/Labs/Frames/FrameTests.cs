@@ -103,7 +103,7 @@ public sealed class FrameTests
         run.Cluster.Post(new CreatePartition("half", [new NodeId(2), new NodeId(1)]));
         run.RunWhile(new Instant(500_000), static () => true);
 
-        var scene = JsonDocument.Parse(SceneText.Of(StageScene.Of(run, epoch: 3))).RootElement;
+        var scene = JsonElement.Parse(SceneText.Of(StageScene.Of(run, epoch: 3)));
 
         Assert.Equal("[1,2]", scene.GetProperty("partitions")[0].GetProperty("side").GetRawText());
         Assert.Equal("7", scene.GetProperty("values")[0].GetProperty("text").GetString());
@@ -134,7 +134,7 @@ public sealed class FrameTests
             Layout = new DrawnLayout { Nodes = [new(5, -6)], Zones = [new(1, 2, 3, 4), new(5, 6, 7, 8)] },
         });
 
-        var scene = JsonDocument.Parse(SceneText.Of(StageScene.Of(run, epoch: 1))).RootElement;
+        var scene = JsonElement.Parse(SceneText.Of(StageScene.Of(run, epoch: 1)));
 
         Assert.Equal("[\"Frankfurt\",\"Tokyo\"]", scene.GetProperty("zoneNames").GetRawText());
         Assert.Equal("{\"nodes\":[[5,-6]],\"zones\":[[1,2,3,4],[5,6,7,8]]}", scene.GetProperty("drawing").GetRawText());
