@@ -87,7 +87,7 @@ internal sealed class ScenarioJsonFields(Utf8JsonWriter json)
     public void Put<T>(string name, T value, T? usual = null)
         where T : struct, Enum
     {
-        if (!value.Equals(usual))
+        if (!Nullable.Equals(value, usual))
         {
             json.WriteString(name, ScenarioJsonScalar.Word(value.ToString()));
         }
