@@ -55,11 +55,14 @@ internal sealed class RedisAccess(string user = "", string password = "")
     }
 
     /// <summary>Encrypts a connection.</summary>
-    /// <exception cref="AuthenticationException">The other side is not trusted.</exception>
+    /// <exception cref="AuthenticationException">
+    /// The other side is not trusted. An inner exception gives any other reason.
+    /// </exception>
     public async Task<Stream> EncryptAsync(Stream stream, CancellationToken cancel)
     {
         var secure = new SslStream(stream);
         var isOutdated = false;
+        var isRejected = false;
         try
         {
             await secure.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
@@ -69,7 +72,8 @@ internal sealed class RedisAccess(string user = "", string password = "")
                 RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                 {
                     isOutdated = chain?.ChainStatus.Any(one => one.Status == X509ChainStatusFlags.NotTimeValid) == true;
-                    return IsTrusted(certificate, errors);
+                    isRejected = !IsTrusted(certificate, errors);
+                    return !isRejected;
                 },
             }, cancel);
             return secure;
@@ -79,6 +83,11 @@ internal sealed class RedisAccess(string user = "", string password = "")
             await secure.DisposeAsync();
             var reason = new CryptographicException("its certificate has expired, or is not valid yet");
             throw new AuthenticationException(reason.Message, reason);
+        }
+        catch (AuthenticationException) when (isRejected)
+        {
+            await secure.DisposeAsync();
+            throw new AuthenticationException("the certificate is not trusted");
         }
         catch
         {
