@@ -173,10 +173,10 @@ public sealed class LogFileReader
         BeginFile(name, saved);
         await ReadAsync(text, advanced, cancel);
 
-        // Of several xz files that were joined into one, the library reads the first.
+        // Joined files are read to their end, so this is text that was appended to a packed file.
         if (!IsTruncated && await content.ReadAsync(new byte[1], cancel) > 0)
         {
-            Log.AddOmission($"{Path.GetFileName(name)} has several packed parts. Only the first was read: unpack it.");
+            Log.AddOmission($"{Path.GetFileName(name)} has data after its packed part, which was not read.");
         }
     }
 

@@ -1,12 +1,11 @@
+using System.IO.Compression;
 using SharpCompress.Common;
-using SharpCompress.Compressors;
 using SharpCompress.Compressors.BZip2;
 using SharpCompress.Compressors.Xz;
-using SharpCompress.Compressors.ZStandard;
 
 namespace GossipLab.Services.Files;
 
-/// <summary>Unpacks xz, bzip2 and Zstandard, which .NET does not read.</summary>
+/// <summary>Unpacks Zstandard, and xz and bzip2, which .NET does not read.</summary>
 internal static class PackedLogs
 {
     /// <summary>Returns whether the ending of a file is that of such a format.</summary>
@@ -24,10 +23,10 @@ internal static class PackedLogs
             case ".XZ":
                 return new XZStream(packed);
             case ".ZST":
-                return new DecompressionStream(packed);
+                return new ZstandardStream(packed, CompressionMode.Decompress, leaveOpen: true);
             default:
-                return await BZip2Stream.CreateAsync(packed, CompressionMode.Decompress, decompressConcatenated: true,
-                    leaveOpen: true, cancellationToken: cancel);
+                return await BZip2Stream.CreateAsync(packed, SharpCompress.Compressors.CompressionMode.Decompress,
+                    decompressConcatenated: true, leaveOpen: true, cancellationToken: cancel);
         }
     }
 

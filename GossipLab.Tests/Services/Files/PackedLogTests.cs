@@ -65,13 +65,25 @@ public sealed class PackedLogTests
     }
 
     [Fact]
-    public async Task A_second_part_that_is_not_read_is_reported()
+    public async Task Text_after_the_packed_part_is_reported()
     {
-        var part = Convert.FromBase64String(Xz);
+        var log = await ReadAsync("n1.log.xz", [.. Convert.FromBase64String(Xz), .. "a line that was appended"u8]);
 
-        var log = await ReadAsync("n1.log.xz", [.. part, .. part]);
+        Assert.StartsWith("n1.log.xz has data after its packed part", Assert.Single(log.Omissions));
+    }
 
-        Assert.StartsWith("n1.log.xz has several packed parts.", Assert.Single(log.Omissions));
+    [Theory]
+    [InlineData("n1.log.xz", Xz)]
+    [InlineData("n1.log.bz2", BZip2)]
+    [InlineData("n1.log.zst", Zstandard)]
+    public async Task Joined_files_are_all_read(string name, string content)
+    {
+        var part = Convert.FromBase64String(content);
+
+        var log = await ReadAsync(name, [.. part, .. part]);
+
+        Assert.Equal(2, log.Lines);
+        Assert.Empty(log.Omissions);
     }
 
     [Fact]
