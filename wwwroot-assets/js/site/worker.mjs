@@ -41,6 +41,9 @@ async function read(path) {
 }
 
 async function start() {
+  // The loader of .NET 11.0 refuses to start without crypto.subtle, which a page on plain HTTP lacks, such as one that
+  // a teacher serves to the class. Only a cache of profiles would use it, and that is off.
+  if (!crypto.subtle) Object.defineProperty(crypto, "subtle", { value: {} });
   const loader = new URL("dotnet.js", import.meta.url).href;
   const [{ dotnet }, packed] = await Promise.all([import(loader), download(new URL("engine.bin", loader))]);
   const files = unpack(packed);
