@@ -30,6 +30,13 @@ public sealed class RuntimeTests : IDisposable
         Math.round(process.uptime() * 1000) === Math.round(performance.now()) => 0 true
         Math.round(performance.timeOrigin + performance.now()) === Date.now() => 0 true
         Date().includes("2023") => 0 true
+        Temporal.Now.instant().epochMilliseconds === Date.now() => 0 true
+        Temporal.Now.zonedDateTimeISO("Asia/Tokyo").epochMilliseconds === Date.now() => 0 true
+        Temporal.Now.plainDateISO("Asia/Tokyo").toString() => 0 2023-11-15
+        Temporal.Now.plainDateTimeISO().year + Temporal.Now.plainTimeISO("UTC").hour => 0 2045
+        parseInt(crypto.randomUUIDv7().slice(0, 13).replace("-", ""), 16) === Date.now() => 0 true
+        /^\w{8}-\w{4}-7\w{3}-[89ab]\w{3}-\w{12}$/.test(crypto.randomUUIDv7()) => 0 true
+        crypto.randomUUIDv7() => ?
         [crypto.randomUUID(), crypto.randomInt(1e9), crypto.getRandomValues(new Uint32Array(2))] => ?
         """;
 
@@ -41,6 +48,8 @@ public sealed class RuntimeTests : IDisposable
         await (await import("node:timers/promises")).setTimeout(6, "d") => 6 d
         await import("node:timers").then((t) => new Promise((go) => t.setTimeout(go, 8, "e"))) => 8 e
         (await require("fs").promises.readFile(__filename)).length > 0 => 0 true
+        await require("fs").promises.readFile(`${__filename}.missing`).catch((e) => e.code) => 0 ENOENT
+        await new Promise((go) => require("fs").appendFile(`${__filename}.log`, "line", go)) => 0 null
         require("fs").readSync(0, Buffer.alloc(9)) /* input */ => 70 5
         crypto.randomBytes(8).toString("hex") => ?
         crypto.randomFillSync(new Uint16Array(4), 1) => ?

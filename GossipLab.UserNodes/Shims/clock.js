@@ -1,6 +1,7 @@
 // Timers and Math.random in virtual time, for the interpreter and for Node.js. Times are microseconds.
 // After maxImmediates calls of setImmediate from one another, each further one takes 1 ms.
 function createClock(seed, maxImmediates = Infinity) {
+  const startTime = 1_700_000_000_000; // Milliseconds since 1970.
   const queue = []; // The timers that are not stopped, the next one last.
   let now = 0;
   let lastId = 0;
@@ -119,6 +120,13 @@ function createClock(seed, maxImmediates = Infinity) {
   };
 
   const digit = (mark) => (mark === "x" ? Math.floor(Math.random() * 16) : 8 + Math.floor(Math.random() * 4));
+  const fillDigits = (pattern) => pattern.replace(/[xy]/g, (mark) => digit(mark).toString(16));
+
+  // RFC 9562, section 5.7: the time in milliseconds, and then random digits.
+  function randomUUIDv7() {
+    const time = (startTime + Math.floor(now / 1000)).toString(16).padStart(12, "0");
+    return fillDigits(`${time.slice(0, 8)}-${time.slice(8)}-7xxx-yxxx-xxxxxxxxxxxx`);
+  }
 
   // A real clock moves between two requests, and ids are made of its nanoseconds.
   function readNanoseconds() {
@@ -149,9 +157,10 @@ function createClock(seed, maxImmediates = Infinity) {
     promises,
     fillRandomly,
     randomInt,
-    startTime: 1_700_000_000_000,
+    randomUUIDv7,
+    startTime,
     uptime: () => now / 1e6,
-    randomUUID: () => "xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx".replace(/[xy]/g, (mark) => digit(mark).toString(16)),
+    randomUUID: () => fillDigits("xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx"),
     now: () => now,
 
     set(time) {

@@ -75,6 +75,14 @@ if (globalThis.Intl) {
   Object.defineProperty(formats, "format", { get() { return (date = epoch()) => format.call(this)(date); } });
   formats.formatToParts = function (date = epoch()) { return formatToParts.call(this, date); };
 }
+if (globalThis.Temporal) {
+  const { Now } = Temporal;
+  Now.instant = () => Temporal.Instant.fromEpochMilliseconds(epoch());
+  Now.zonedDateTimeISO = (zone = Now.timeZoneId()) => Now.instant().toZonedDateTimeISO(zone);
+  Now.plainDateTimeISO = (zone) => Now.zonedDateTimeISO(zone).toPlainDateTime();
+  Now.plainDateISO = (zone) => Now.zonedDateTimeISO(zone).toPlainDate();
+  Now.plainTimeISO = (zone) => Now.zonedDateTimeISO(zone).toPlainTime();
+}
 
 Object.defineProperty(performance, "timeOrigin", { value: clock.startTime });
 performance.now = moving(() => clock.now() / 1000);
@@ -107,6 +115,7 @@ function fillPart(array, offset = 0, size = undefined) {
 Object.assign(crypto.webcrypto, { randomUUID: clock.randomUUID, getRandomValues: clock.fillRandomly });
 Object.assign(crypto, {
   randomUUID: clock.randomUUID,
+  randomUUIDv7: clock.randomUUIDv7,
   randomBytes: withCallback((size) => clock.fillRandomly(Buffer.alloc(size))),
   randomInt: withCallback(clock.randomInt),
   randomFill: withCallback(fillPart),
@@ -142,8 +151,19 @@ fs.readSync = (file, buffer, ...more) => {
 };
 require("module").syncBuiltinESMExports();
 
+// Node.js 26.15 reads and writes whole files with jobs that it does not list among its active resources.
+const fileJobs = new Set();
+require("async_hooks").createHook({
+  trackPromises: false,
+  init(id, type, _, resource) {
+    if (type.startsWith("FS") && resource.constructor.name.endsWith("Job")) fileJobs.add(id);
+  },
+  before: (id) => fileJobs.delete(id),
+}).enable();
+
 // Work on files, as for a log or import(), runs on other threads. It takes no virtual time.
-const isWorking = () => process.getActiveResourcesInfo?.().some((kind) => /^(FS|Close|FileHandleClose)Req/.test(kind));
+const isWorking = () => fileJobs.size > 0
+  || process.getActiveResourcesInfo().some((kind) => /^(FS|Close|FileHandleClose)Req/.test(kind));
 
 function endTurn() {
   realImmediate(() => realImmediate(endTurn));

@@ -83,7 +83,12 @@ Object.assign(globalThis, {
   global: globalThis,
   console: { log: out, info: out, debug: out, warn: log, error: log },
   performance: { now: () => clock.now() / 1000, timeOrigin: clock.startTime },
-  crypto: { randomUUID: clock.randomUUID, randomInt: clock.randomInt, getRandomValues: clock.fillRandomly },
+  crypto: {
+    randomUUID: clock.randomUUID,
+    randomUUIDv7: clock.randomUUIDv7,
+    randomInt: clock.randomInt,
+    getRandomValues: clock.fillRandomly,
+  },
   queueMicrotask: later,
   process: emitter(null, {
     stdin: emitter("data", { resume: nothing, setEncoding: nothing }),
