@@ -117,7 +117,7 @@ public sealed class TimeoutSearch
     private bool IsDuration => Configuration.Timeout.Unit != SettingUnit.None;
 
     // The lowest value with a margin, as far as that is known without runs.
-    private decimal MinValue => IsDuration ? (decimal)_pause.TotalMilliseconds + Configuration.Step : 0;
+    private decimal MinValue => IsDuration ? SettingNumber.Milliseconds(_pause) + Configuration.Step : 0;
 
     // The pause that a value with a margin survives.
     private TimeSpan SafePause => IsDuration ? _pause : LongerPause * _pause;

@@ -1,5 +1,6 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Settings;
+using static GossipLab.Core.Settings.SettingNumber;
 
 namespace GossipLab.Analysis.Tuning;
 
@@ -23,11 +24,11 @@ internal static class TuningGrid
     [
         new(nameof(MembershipOptions.RetransmitMultiplier), 1, 32),
         new(nameof(MembershipOptions.SuspicionMultiplier), 2, 32),
-        new(nameof(MembershipOptions.ProbeInterval), Ms(MinInterval), Ms(MaxInterval)),
+        new(nameof(MembershipOptions.ProbeInterval), Milliseconds(MinInterval), Milliseconds(MaxInterval)),
         new(nameof(MembershipOptions.SyncInterval), 1_000, 3_600_000),
-        new(nameof(MembershipOptions.GossipInterval), Ms(MinTimeout), Ms(MaxInterval)),
+        new(nameof(MembershipOptions.GossipInterval), Milliseconds(MinTimeout), Milliseconds(MaxInterval)),
         new(nameof(MembershipOptions.GossipNodes), 1, MembershipSettings.MaxPeers),
-        new(nameof(MembershipOptions.ProbeTimeout), Ms(MinTimeout), Ms(MaxInterval)),
+        new(nameof(MembershipOptions.ProbeTimeout), Milliseconds(MinTimeout), Milliseconds(MaxInterval)),
         new(nameof(MembershipOptions.IndirectChecks), 1, MembershipSettings.MaxPeers),
         new(nameof(MembershipOptions.SuspicionMaxMultiplier), 1, 32),
         new(nameof(MembershipOptions.HealthMaxMultiplier), 1, 64),
@@ -99,8 +100,6 @@ internal static class TuningGrid
     // Configurations should not contain fractions of a millisecond.
     private static TimeSpan Whole(TimeSpan span) => TimeSpan.FromMilliseconds(Math.Round(span.TotalMilliseconds));
 
-    private static decimal Ms(TimeSpan span) => (decimal)span.TotalMilliseconds;
-
     /// <summary>The values of a setting that a search may try. Times are doubled and halved, counts stepped.</summary>
     private sealed class Range(string name, decimal least, decimal most)
     {
@@ -124,7 +123,7 @@ internal static class TuningGrid
             var step = Math.Max(1, Math.Floor(value / 4));
             decimal[] values = name switch
             {
-                nameof(center.ProbeTimeout) => [value / 2, (value + Ms(center.ProbeInterval)) / 2],
+                nameof(center.ProbeTimeout) => [value / 2, (value + Milliseconds(center.ProbeInterval)) / 2],
                 _ when IsTime => [value / 2, value * 2],
                 nameof(center.RetransmitMultiplier) => [value - step, value + 1, value + 2],
                 _ => [value - step, value + step],

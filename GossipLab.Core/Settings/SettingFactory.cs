@@ -100,6 +100,7 @@ internal static class SettingNumber
     public const decimal Day = 24 * Hour;
 
     /// <summary>Returns a duration in milliseconds, exact to the tick (100 ns).</summary>
+    /// <remarks>A cast of <c>TotalMilliseconds</c> is not exact: since .NET 11, it makes 0.2999… of 0.3.</remarks>
     public static decimal Milliseconds(TimeSpan span) => span.Ticks / (decimal)TimeSpan.TicksPerMillisecond;
 
     /// <summary>Returns a number of milliseconds as a duration.</summary>

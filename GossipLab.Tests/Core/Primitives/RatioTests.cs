@@ -1,3 +1,4 @@
+using System.Globalization;
 using GossipLab.Core.Primitives;
 
 namespace GossipLab.Tests.Core.Primitives;
@@ -40,16 +41,16 @@ public sealed class RatioTests
     }
 
     [Theory]
-    [InlineData(1, 40, "2.5 %", 0.025)]
-    [InlineData(1, 3, "33.3333 %", 0.333333)]
-    [InlineData(0, 1, "0 %", 0)]
-    [InlineData(1, 1, "100 %", 1)]
+    [InlineData(1, 40, "2.5 %", "0.025")]
+    [InlineData(1, 3, "33.3333 %", "0.333333")]
+    [InlineData(0, 1, "0 %", "0")]
+    [InlineData(1, 1, "100 %", "1")]
     public void A_ratio_is_formatted_as_a_percentage_and_as_a_decimal(
-        uint numerator, uint denominator, string text, decimal share)
+        uint numerator, uint denominator, string text, string share)
     {
         var ratio = new Ratio(numerator, denominator);
 
         Assert.Equal(text, ratio.ToString());
-        Assert.Equal(share, ratio.ToDecimal());
+        Assert.Equal(decimal.Parse(share, CultureInfo.InvariantCulture), ratio.ToDecimal());
     }
 }

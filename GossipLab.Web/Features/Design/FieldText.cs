@@ -50,7 +50,7 @@ internal static class FieldText
     public static TimeSpan Milliseconds(decimal number) => TimeSpan.FromMicroseconds((long)(number * 1_000));
 
     /// <summary>Returns a number of milliseconds.</summary>
-    public static decimal Milliseconds(TimeSpan span) => (decimal)span.TotalMicroseconds / 1_000;
+    public static decimal Milliseconds(TimeSpan span) => span.Ticks / (decimal)TimeSpan.TicksPerMillisecond;
 
     /// <summary>Returns a time of seconds after the start of the run.</summary>
     public static Instant Seconds(decimal number) => new((long)(number * 1_000_000));

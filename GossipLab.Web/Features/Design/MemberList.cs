@@ -119,7 +119,7 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
     // Measured latencies often have three decimals, so a comma never separates thousands here.
     private static decimal ReadLatency(string? cell) =>
         cell is not null && TypedNumber.TryRead(cell.Trim('"').Replace(',', '.'), out var number)
-            ? Math.Clamp(number, 0, (decimal)LatencyOptions.Max.TotalMilliseconds / 2) : 0;
+            ? Math.Clamp(number, 0, FieldText.Milliseconds(LatencyOptions.Max) / 2) : 0;
 
     private static string NameOf(string zone)
     {
