@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Microsoft Orleans: a published program contains libraries of the C# compiler, larger than Orleans and never used.
 #
-# Program: NuGet package Microsoft.Orleans.Server 10.4.2 with the .NET 10 SDK.
+# Program: NuGet package Microsoft.Orleans.Server 10.4.2 with the .NET 11 SDK.
 #
 # Behavior: Orleans generates code while a program is compiled, so what the generator needs should stay in the build.
 # But the packages for run time depend on Microsoft.CodeAnalysis and Humanizer too, and "dotnet publish" puts them

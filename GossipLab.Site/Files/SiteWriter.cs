@@ -58,7 +58,8 @@ internal static class SiteWriter
 
         output.Replace(site);
         await log.WriteLineAsync(
-            $"{site.All.Count:N0} files, {site.All.Sum(file => file.Value.Length) / 1e6:0.0} MB.", CancellationToken.None);
+            $"{site.All.Count:N0} files, {site.All.Sum(file => file.Value.Length) / 1e6:0.0} MB.",
+            CancellationToken.None);
         return [];
     }
 

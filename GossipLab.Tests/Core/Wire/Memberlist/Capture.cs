@@ -13,7 +13,8 @@ public sealed class Capture
 
     /// <summary>All captured messages of Serf 0.9.4 and memberlist 0.5.0.</summary>
     public static IReadOnlyList<Capture> All { get; } = [.. JsonElement.Parse(
-        Repository.Read("GossipLab.Tests", "Assets", "memberlist", "captures.json")).GetProperty("messages").EnumerateArray().Select(json => new Capture(json))];
+        Repository.Read("GossipLab.Tests", "Assets", "memberlist", "captures.json"))
+        .GetProperty("messages").EnumerateArray().Select(json => new Capture(json))];
 
     public static TheoryData<string> Gossip => [.. All.Where(capture => !capture.IsRpc).Select(one => one.Name)];
 
