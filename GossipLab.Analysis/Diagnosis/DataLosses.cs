@@ -306,7 +306,14 @@ internal static class DataLosses
     private static bool IsFromEmptyRestart(LogFacts facts, LogEvent load) =>
         FindSources(facts, load).ToList() is [_, ..] sources && sources.TrueForAll(served =>
             facts.By(served.Author, TimeSpan.MinValue, served.At).LastOf(IsChangeOfData) is { } start
-            && facts.Restarts.Contains(start));
+            && (facts.Restarts.Contains(start) || WasAwaited(facts, start, load)));
+
+    // A log that begins with a start under a new id shows no restart. But the replica already followed that address.
+    private static bool WasAwaited(LogFacts facts, LogEvent start, LogEvent load) => start.Kind == LogEventKind.Started
+        && StaleReplicas.FindPrimary(facts, load.Author, load.At) == start.Author
+        && facts.By(load.Author, start.At - MaxReconnect, start.At)
+            .LastOf(found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable
+                || IsChangeOfData(found)) is { Kind: LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable };
 
     private static DataWarning DescribeAfterRestarts(LogFacts facts, List<LogEvent> turns)
     {

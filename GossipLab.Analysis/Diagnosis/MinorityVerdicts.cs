@@ -67,7 +67,7 @@ internal static class MinorityVerdicts
         var scope = "In these logs";
         if (accusers.Intersect(down).Any() && members.All(member => Witnesses.Of(facts, member).Except(down).Any()))
         {
-            scope = "Of the members that run,";
+            scope = "In the logs of the members that run,";
             accusers = [.. accusers.Except(down)];
         }
 

@@ -133,4 +133,16 @@ public sealed class LongHistoryTests
     public void The_first_sign_of_the_next_fault_is_no_effect_of_the_last() => Assert.DoesNotContain(
         Of("consul-client-is-blocked-then-a-follower").Interruptions,
         one => one.Text.Contains("Requests of s3 on open connections"));
+
+    // r5 has taken over from r1, and is killed. r1 starts again and follows it. r5 returns wiped at 11:00:07.
+    [Fact]
+    public void A_wiped_primary_is_a_loss_also_if_each_log_begins_with_the_last_start() => Assert.Contains(
+        "Data may have been lost at 11:00:13. One or more shards lost all their keys",
+        Of("redis-wiped-successor-in-logs-since-each-start").State?.Headline);
+
+    // s3 has listed c5 as failed too, before its tail begins.
+    [Fact]
+    public void A_single_accuser_is_said_to_be_that_of_the_logs() => Assert.Contains(
+        "In the logs of the members that run, only c4 misses c5",
+        Of("consul-tails-of-a-partition-and-a-crash").State?.Headline);
 }
