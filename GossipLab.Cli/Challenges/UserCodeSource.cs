@@ -41,6 +41,9 @@ internal sealed class UserCodeSource : IDisposable
                 _createHost = _ => _module.CreateHost();
                 Way = "WebAssembly";
                 break;
+            case ".mjs" or ".ts" or ".mts":
+                throw new FormatException(
+                    $"{file}: needs Node.js; write it after --, as in: gossiplab challenge echo -- node {file}");
             default:
                 throw new FormatException($"{file}: must be a .js or .wasm file; write any other executable after --, "
                     + "as in: gossiplab challenge echo -- python3 node.py");

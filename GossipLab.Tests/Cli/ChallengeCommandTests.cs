@@ -84,6 +84,7 @@ public sealed class ChallengeCommandTests : IDisposable
     [InlineData("echo", "name a .js or .wasm file")]
     [InlineData("echo missing.js", "missing.js: file not found")]
     [InlineData("echo node.py", "write any other executable after --")]
+    [InlineData("echo node.mjs", "-- node node.mjs")]
     [InlineData("echo node.js --sead 1", "--sead: unknown option")]
     [InlineData("echo node.js --seeds 0", "--seeds: must be a whole number from 1 to 100000")]
     [InlineData("echo -- no-such-program-here", "no-such-program-here: cannot be started")]

@@ -37,6 +37,11 @@ public sealed class RuntimeTests : IDisposable
         parseInt(crypto.randomUUIDv7().slice(0, 13).replace("-", ""), 16) === Date.now() => 0 true
         /^\w{8}-\w{4}-7\w{3}-[89ab]\w{3}-\w{12}$/.test(crypto.randomUUIDv7()) => 0 true
         crypto.randomUUIDv7() => ?
+        [...structuredClone({ a: new Map([[1, new Set([[2]])]]) }).a.get(1)][0][0] => 0 2
+        ((a) => [a.push(a), (a = structuredClone(a))[0] === a])([]) => 0 1,true
+        ((a) => [structuredClone({ a }).a === a, structuredClone(new Date(5)).getTime()])({}) => 0 false,5
+        await (async () => structuredClone({ f() {} }))().catch((e) => e.name) => 0 DataCloneError
+        console.assert(false, "to the log") => 0 undefined
         [crypto.randomUUID(), crypto.randomInt(1e9), crypto.getRandomValues(new Uint32Array(2))] => ?
         """;
 
@@ -50,6 +55,8 @@ public sealed class RuntimeTests : IDisposable
         (await require("fs").promises.readFile(__filename)).length > 0 => 0 true
         await require("fs").promises.readFile(`${__filename}.missing`).catch((e) => e.code) => 0 ENOENT
         await new Promise((go) => require("fs").appendFile(`${__filename}.log`, "line", go)) => 0 null
+        (await crypto.subtle.digest("SHA-256", Buffer.alloc(9e6))).byteLength => 0 32
+        await crypto.subtle.digest("none", Buffer.alloc(1)).catch((e) => e.name) => 0 NotSupportedError
         require("fs").readSync(0, Buffer.alloc(9)) /* input */ => 70 5
         crypto.randomBytes(8).toString("hex") => ?
         crypto.randomFillSync(new Uint16Array(4), 1) => ?

@@ -161,8 +161,19 @@ require("async_hooks").createHook({
   before: (id) => fileJobs.delete(id),
 }).enable();
 
-// Work on files, as for a log or import(), runs on other threads. It takes no virtual time.
-const isWorking = () => fileJobs.size > 0
+// Nor does it list the calls of Web Crypto, such as the digests of a Merkle tree.
+let cryptoJobs = 0;
+const subtle = SubtleCrypto.prototype;
+for (const name of Object.keys(subtle)) {
+  const start = subtle[name];
+  subtle[name] = function (...given) {
+    cryptoJobs++;
+    return start.apply(this, given).finally(() => cryptoJobs--);
+  };
+}
+
+// Such work runs on other threads, as does that for a log or import(). It takes no virtual time.
+const isWorking = () => fileJobs.size > 0 || cryptoJobs > 0
   || process.getActiveResourcesInfo().some((kind) => /^(FS|Close|FileHandleClose)Req/.test(kind));
 
 function endTurn() {

@@ -77,11 +77,32 @@ function promisify(action) {
   };
 }
 
+/** Copies data deeply. `copies` has the objects that are done, so that cycles and shared parts are kept. */
+function clone(value, copies) {
+  if (typeof value === "function" || typeof value === "symbol") {
+    throw Object.assign(new Error(`A ${typeof value} could not be cloned.`), { name: "DataCloneError" });
+  }
+  if (typeof value !== "object" || value === null) return value;
+  if (copies.has(value)) return copies.get(value);
+  if (value instanceof Date || value instanceof RegExp || ArrayBuffer.isView(value)) return new value.constructor(value);
+  const Kind = [Map, Set, Array].find((kind) => value instanceof kind) ?? Object;
+  const copy = new Kind();
+  copies.set(value, copy);
+  if (Kind === Map) value.forEach((part, key) => copy.set(clone(key, copies), clone(part, copies)));
+  else if (Kind === Set) value.forEach((part) => copy.add(clone(part, copies)));
+  else for (const [key, part] of Object.entries(value)) copy[key] = clone(part, copies);
+  return copy;
+}
+
+function assert(holds, ...values) {
+  if (!holds) log(values.length > 0 ? "Assertion failed:" : "Assertion failed", ...values);
+}
+
 Object.assign(globalThis, {
   AbortController,
   AbortSignal,
   global: globalThis,
-  console: { log: out, info: out, debug: out, warn: log, error: log },
+  console: { log: out, info: out, debug: out, warn: log, error: log, assert },
   performance: { now: () => clock.now() / 1000, timeOrigin: clock.startTime },
   crypto: {
     randomUUID: clock.randomUUID,
@@ -90,6 +111,7 @@ Object.assign(globalThis, {
     getRandomValues: clock.fillRandomly,
   },
   queueMicrotask: later,
+  structuredClone: (value) => clone(value, new Map()),
   process: emitter(null, {
     stdin: emitter("data", { resume: nothing, setEncoding: nothing }),
     stdout: stream(host.write),
