@@ -82,6 +82,18 @@ public sealed class BuildJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_page_that_gets_the_focus_after_a_redirect_stays_at_its_top()
+    {
+        await using var visit = await browser.VisitFirstTimeAsync();
+        await visit.Page.SetViewportSizeAsync(390, 844);
+
+        await visit.GoAsync("/build");
+
+        await Expect(visit.Page.Locator("main")).ToBeFocusedAsync();
+        Assert.Equal(0, await visit.Page.EvaluateAsync<int>("scrollY"));
+    }
+
+    [Fact]
     public async Task On_a_phone_the_code_wraps_and_a_button_leads_from_the_verdict_to_the_playing_stage()
     {
         await using var visit = await browser.VisitFirstTimeAsync();

@@ -48,7 +48,7 @@ public sealed partial class MainLayout(
         _shownPage = _currentPage;
         if (isOtherPage)
         {
-            await FocusContentAsync();
+            await _content.FocusAsync(preventScroll: true); // The top of a long page would slide under the app bar.
         }
     }
 

@@ -171,6 +171,18 @@ public sealed class VisitorActionTests : MudContext
     }
 
     [Fact]
+    public async Task A_loss_below_one_percent_is_not_shown_as_none()
+    {
+        await using var lab = LabRig.Open();
+        await lab.PostAsync(new SetNetwork(new Ratio(4, 1_000), null));
+
+        var tools = Render<NetworkTools>(parameters => parameters
+            .Add(one => one.Commands, CommandsOf(lab)).Add(one => one.View, lab.View));
+
+        Assert.Equal("0.4 %", tools.Find("output").TextContent);
+    }
+
+    [Fact]
     public async Task An_impossible_action_is_explained_and_changes_nothing()
     {
         await using var lab = LabRig.Open();

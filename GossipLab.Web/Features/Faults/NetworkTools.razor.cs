@@ -20,6 +20,9 @@ public sealed partial class NetworkTools
 
     private int LossPercent => (int)Math.Round(View.Loss * 100);
 
+    // The slider has whole steps, but the settings can have a fraction.
+    private string LossText => Ratio.FromDecimal((decimal)View.Loss).ToString();
+
     private IReadOnlyList<LatencyProfile> Profiles =>
         View.Capabilities.KnowsTruth ? LatencyProfile.All : LatencyProfile.Injected;
 
