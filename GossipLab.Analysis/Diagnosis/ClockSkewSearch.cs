@@ -151,7 +151,7 @@ internal sealed class ClockSkewSearch(ClusterLog log)
     private bool IsTelling(Match match, List<LogEvent> others) => match.Own.Kind switch
     {
         LogEventKind.Joined when log.Program.ReportsProbes => HasStart(match.Own.Author)
-            ? match.Own.Subject == match.Own.Author && !IsOfRestart(match.Other, others)
+            ? match.Own.Subject == match.Own.Author && !IsOfRestart(match, others)
             : match.Other.Subject == match.Other.Author,
         LogEventKind.ReplicaConnected or LogEventKind.PrimaryReplied => match.Own.Kind != match.Other.Kind
             && log.Members.Count(member => member.HasFile) >= MinWithReplicas
@@ -160,9 +160,13 @@ internal sealed class ClockSkewSearch(ClusterLog log)
     };
 
     // A member that restarts lists all others, however long they have run. Two crash loops have the same intervals.
-    private bool IsOfRestart(LogEvent join, List<LogEvent> reports) => reports
-        .Where(found => found.Kind == join.Kind && found.Author == join.Author && found.Subject == join.Author)
-        .Any(start => start.At - log.Members[join.Author].First > MinSkew && (join.At - start.At).Duration() <= Spread);
+    // A rotated log can begin with a restart, so two starts belong together only if each is the first of its log.
+    private bool IsOfRestart(Match match, List<LogEvent> reports) => reports
+        .Where(found => found.Kind == LogEventKind.Joined && found.Author == match.Other.Author
+            && found.Subject == found.Author && (match.Other.At - found.At).Duration() <= Spread)
+        .Any(start => IsLateInLog(start) || IsLateInLog(match.Own));
+
+    private bool IsLateInLog(LogEvent line) => line.At - log.Members[line.Author].First > MinSkew;
 
     private SkewKind? KindOf(List<Match> matches, List<LogEvent> against)
     {

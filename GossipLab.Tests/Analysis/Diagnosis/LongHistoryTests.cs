@@ -145,4 +145,14 @@ public sealed class LongHistoryTests
     public void A_single_accuser_is_said_to_be_that_of_the_logs() => Assert.Contains(
         "In the logs of the members that run, only c4 misses c5",
         Of("consul-tails-of-a-partition-and-a-crash").State?.Headline);
+
+    // n2 and then n3 crash every 15 s, 33 s apart. The log of n2 begins with its first restart. All have one clock.
+    [Fact]
+    public void Two_crash_loops_in_rotated_logs_do_not_move_a_clock()
+    {
+        var diagnosis = Of("consul-two-crash-loops-in-rotated-logs");
+
+        Assert.DoesNotContain(diagnosis.Cautions.Concat(diagnosis.Notes), note => note.Contains("were corrected"));
+        Assert.Contains("still seen at 11:33:23, involving n3", diagnosis.State?.Headline);
+    }
 }
