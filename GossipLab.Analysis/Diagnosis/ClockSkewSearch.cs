@@ -74,7 +74,9 @@ internal sealed class ClockSkewSearch(ClusterLog log)
     private static bool IsAmong(LogEvent found, List<LogEvent> others) =>
         others.Exists(other => (other.At - found.At).Duration() <= MinSkew && AreAlike(found, other));
 
-    private static bool AreAlike(LogEvent one, LogEvent other) => SharedReport.Of(one) == SharedReport.Of(other);
+    // A member that joins at another address is another process, however alike its start is.
+    private static bool AreAlike(LogEvent one, LogEvent other) => SharedReport.Of(one) == SharedReport.Of(other)
+        && !(one.IsAnnouncement && other.IsAnnouncement && one.Address != other.Address);
 
     private ClockSkew? Align(List<LogEvent> own)
     {

@@ -6,6 +6,12 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class DuplicateIds
 {
+    private const string Advice = "Stop the one that was copied from the other, and delete its nodes.conf before you "
+        + "add it again. If both addresses lead to one process, set its cluster-announce-ip.";
+
+    private const string CheckOfMove = "Ask both addresses for CLUSTER MYID. If only one answers with this id, keep "
+        + "that node and its files as they are. The rest holds only if both do.";
+
     // A node that moves and moves back gives two changes.
     private const int MinChanges = 6;
 
@@ -34,17 +40,20 @@ internal static class DuplicateIds
         var changes = LogFacts.Split(all.Where(found => found.Subject == member), MaxPause)[0].ToHashSet();
         var addresses = LogFacts.List([.. changes.Select(facts.AddressOf).Distinct().Order(StringComparer.Ordinal)]);
         var order = DescribeOrder(facts, first);
+        var ofMove = MayHaveMoved(facts, first)
+            ? $"The address of {facts.NameOf(member)} went back and forth between {addresses} after its return. Others "
+                + "may only have passed on its old address; two nodes with the same id cause the same lines."
+            : null;
         var cause = new LikelyCause(FaultKind.NameConflict, [member])
         {
-            Title = $"The nodes at {addresses} have the same id.{order}",
-            Advice = "Stop the one that was copied from the other, and delete its nodes.conf before you add it again. "
-                + "If both addresses lead to one process, set its cluster-announce-ip.",
+            Title = ofMove ?? $"The nodes at {addresses} have the same id.{order}",
+            Advice = ofMove is null ? Advice : $"{CheckOfMove} {Advice}",
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(changes.Count, "line")} change its address.", changes.Contains)],
         };
         return new Explanation(cause, found => changes.Contains(found) || IsStartOfCopy(found))
         {
-            Recurrence = new(Recovery.Silence, $"The nodes at {addresses} had the same id.{order}"),
+            Recurrence = new(Recovery.Silence, ofMove ?? $"The nodes at {addresses} had the same id.{order}"),
         };
 
         bool IsStartOfCopy(LogEvent found) => found.Kind == LogEventKind.Started && found.Author == member
@@ -65,9 +74,20 @@ internal static class DuplicateIds
 
     /// <summary>Says which names stand for two nodes.</summary>
     public static IEnumerable<string> Describe(LogFacts facts) =>
-        from member in facts.AlternatingAddresses.Select(found => found.Subject).Distinct().Order()
+        from first in facts.AlternatingAddresses.OrderBy(found => found.At).DistinctBy(found => found.Subject)
+        where !MayHaveMoved(facts, first)
+        let member = first.Subject
+        orderby member
         let end = FindShutdownOfOne(facts, member) is { } stop ? $" One was shut down at {facts.TimeOf(stop.At)}." : ""
         select $"The name {facts.NameOf(member)} stands for either of the two nodes with its id.{end}";
+
+    // Seen with Valkey 9.1.0: a primary and its replica return at new addresses, and the others take both addresses of
+    // the primary in turns for 20 s. Just before the start, it was missed, or the cluster was down.
+    private static bool MayHaveMoved(LogFacts facts, LogEvent first) =>
+        facts.By(first.Subject, first.At - MaxPause, first.At).LastOf(found => found.Kind == LogEventKind.Started)
+            is { } start
+        && (facts.OutagesOf(first.Subject).Any(outage => outage.From < start.At && outage.End >= start.At - Starting)
+            || facts.Within(start.At - MaxPause, start.At).Any(MajorityLosses.IsRefusal));
 
     // The name of the member is that of either log, so only the addresses tell the two apart.
     private static string DescribeOrder(LogFacts facts, LogEvent first) =>

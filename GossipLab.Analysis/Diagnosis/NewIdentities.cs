@@ -19,6 +19,9 @@ internal static class NewIdentities
         + "over, stop this node, and run CLUSTER FAILOVER FORCE on the replica with the most keys (INFO keyspace): "
         + "that brings back the slots, but not the keys that it lacks. Do the rest only after that.";
 
+    private const string AfterWipe = "No known replica of that primary has keys, so no failover helps. Look for "
+        + "the old volumes or a backup first. Without them, its slots have to be assigned again, and are empty.";
+
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the nodes that no line shows in the cluster since such a start.</summary>
@@ -242,6 +245,8 @@ internal static class NewIdentities
         {
             [] => Advice,
             var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy} {Advice}",
+            var owners when owners.TrueForAll(start => WipedShards.IsWiped(facts, start.Author)) =>
+                $"{AfterWipe} {Advice}",
             _ => $"{Rescue} {Advice}",
         };
 

@@ -155,4 +155,35 @@ public sealed class LongHistoryTests
         Assert.DoesNotContain(diagnosis.Cautions.Concat(diagnosis.Notes), note => note.Contains("were corrected"));
         Assert.Contains("still seen at 11:33:23, involving n3", diagnosis.State?.Headline);
     }
+
+    // All servers are wiped, and start at new addresses at 11:48:17, in the same way as at 11:44:44.
+    [Fact]
+    public void A_start_at_another_address_is_not_the_same_start_on_another_clock()
+    {
+        var diagnosis = Of("consul-wiped-servers-move-in-logs-since-each-start");
+
+        Assert.DoesNotContain(diagnosis.Cautions.Concat(diagnosis.Notes), note => note.Contains("were corrected"));
+        Assert.DoesNotContain(diagnosis.DataWarnings, warning => warning.Contains("still on consul-1"));
+    }
+
+    [Fact]
+    public void A_primary_that_is_wiped_with_its_only_replica_needs_a_backup()
+    {
+        var diagnosis = Of("redis-primary-and-replica-are-wiped-and-move");
+
+        Assert.Contains("Data may have been lost at 11:50:00. That can be all keys", diagnosis.State?.Headline);
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Advice.Contains("FAILOVER FORCE"));
+    }
+
+    // redis-2 and its replica are killed, and return at new addresses. There is never a second process.
+    [Fact]
+    public void An_address_that_alternates_after_a_move_does_not_prove_a_clone()
+    {
+        var diagnosis = Of("valkey-primary-and-replica-move-with-their-data");
+
+        var incident = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.NameConflict);
+        Assert.Contains("may only have passed on its old address", incident.Title);
+        Assert.StartsWith("Ask both addresses for CLUSTER MYID", incident.Advice);
+        Assert.DoesNotContain(diagnosis.Cautions.Concat(diagnosis.Notes), note => note.Contains("either of the two"));
+    }
 }
