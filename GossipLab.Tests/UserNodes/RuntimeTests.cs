@@ -41,6 +41,7 @@ public sealed class RuntimeTests : IDisposable
         ((a) => [a.push(a), (a = structuredClone(a))[0] === a])([]) => 0 1,true
         ((a) => [structuredClone({ a }).a === a, structuredClone(new Date(5)).getTime()])({}) => 0 false,5
         await (async () => structuredClone({ f() {} }))().catch((e) => e.name) => 0 DataCloneError
+        [structuredClone(new ArrayBuffer(3)).byteLength, structuredClone(new TypeError("a"))] => 0 3,TypeError: a
         console.assert(false, "to the log") => 0 undefined
         [crypto.randomUUID(), crypto.randomInt(1e9), crypto.getRandomValues(new Uint32Array(2))] => ?
         """;

@@ -85,6 +85,8 @@ function clone(value, copies) {
   if (typeof value !== "object" || value === null) return value;
   if (copies.has(value)) return copies.get(value);
   if (value instanceof Date || value instanceof RegExp || ArrayBuffer.isView(value)) return new value.constructor(value);
+  if (value instanceof ArrayBuffer) return value.slice(0);
+  if (value instanceof Error) return Object.assign(new Error(value.message), { name: value.name });
   const Kind = [Map, Set, Array].find((kind) => value instanceof kind) ?? Object;
   const copy = new Kind();
   copies.set(value, copy);
