@@ -14,14 +14,19 @@ namespace GossipLab.Services.Sweeps;
 /// <param name="picture">The data to draw.</param>
 /// <param name="linkOf">Returns the address of a run; null if it has none.</param>
 /// <param name="budget">Budget in bytes per second and node, drawn as a line; null for no line.</param>
-internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?> linkOf, double? budget)
+/// <param name="isNarrow">Whether it is for a phone: 360 units wide instead of 800, with fewer labels.</param>
+internal sealed class SweepDrawing(
+    SweepPicture picture, Func<Scenario, string?> linkOf, double? budget, bool isNarrow = false)
 {
-    private const int Right = 84;
     private const int Top = 16;
-    private const int High = 300;
     private const int HalfMark = 12;
+    private const int FirstDrop = 22;
+    private const int LineHeight = 15;
+    private const int MaxRowLabels = 12;
 
-    private readonly int _left = picture.Plan.Y is { HasWords: true } ? 140 : 76; // Words are longer than numbers.
+    private readonly Layout _layout = isNarrow
+        ? new(Width: 360, High: 270, Margin: 62, MaxLabels: 5, WordsPerRow: 3)
+        : new(Width: 800, High: 300, Margin: 76, MaxLabels: 12, WordsPerRow: 6);
 
     private readonly StringBuilder _text = new();
     private readonly SweepPlan _plan = picture.Plan;
@@ -32,15 +37,29 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
         .Where(median => double.IsFinite(median) && median > 0).DefaultIfEmpty(1).Max();
     private readonly double _maxBytes = Max([.. picture.Bytes, budget ?? 0]);
 
-    private int Wide => 800 - _left - Right;
+    private int High => _layout.High;
+
+    // Words are longer than numbers.
+    private int Left => _plan.Y is { HasWords: true } ? _layout.Margin + 64 : _layout.Margin;
+
+    // A heat map has no second axis.
+    private int Right => isNarrow && _plan.Y is not null ? 8 : _layout.Margin + 8;
+
+    private int Wide => _layout.Width - Left - Right;
+
+    // Many words side by side need several rows.
+    private int LabelRows => _plan.X.HasWords ? (_plan.X.Values.Count - 1) / _layout.WordsPerRow + 1 : 1;
 
     /// <summary>Returns the drawing as an SVG element.</summary>
     /// <param name="title">The title for screen readers.</param>
     /// <param name="embedded">The metadata to embed in a file; null on a page.</param>
     public string Write(string title, string? embedded = null)
     {
-        var box = embedded is null ? "viewBox=\"0 0 800 380\"" : string.Create(CultureInfo.InvariantCulture,
-            $"width=\"800\" height=\"{SweepFrame.High}\" viewBox=\"0 -{SweepFrame.Above} 800 {SweepFrame.High}\"");
+        var width = _layout.Width;
+        var box = embedded is null
+            ? FormattableString.Invariant($"viewBox=\"0 0 {width} 380\"")
+            : FormattableString.Invariant($"width=\"{width}\" height=\"{SweepFrame.High}\" ")
+                + FormattableString.Invariant($"viewBox=\"0 -{SweepFrame.Above} {width} {SweepFrame.High}\"");
         _text.Append(CultureInfo.InvariantCulture, $"""
             <svg xmlns="http://www.w3.org/2000/svg" {box} role="group" aria-label="{Encode(title)}"
              font-family="system-ui, sans-serif" font-size="13" fill="#1b232c">
@@ -48,7 +67,7 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
         if (embedded is not null)
         {
             _text.Append($"<title>{Encode(title)}</title><metadata>{Encode(embedded)}</metadata>")
-                .Append(CultureInfo.InvariantCulture, $"<rect y=\"-{SweepFrame.Above}\" width=\"800\" ")
+                .Append(CultureInfo.InvariantCulture, $"<rect y=\"-{SweepFrame.Above}\" width=\"{width}\" ")
                 .Append(CultureInfo.InvariantCulture, $"height=\"{SweepFrame.High}\" fill=\"#ffffff\"/>")
                 .Append(SweepFrame.Write(picture));
         }
@@ -62,7 +81,8 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
             Heat(_plan.Y);
         }
 
-        AppendText(_left + Wide / 2.0, Top + High + 52, "middle", _plan.X.Parameter.LabelWithUnit);
+        var drop = FirstDrop + Math.Max(2, LabelRows) * LineHeight;
+        AppendText(Left + Wide / 2.0, Top + High + drop, "middle", _plan.X.Parameter.LabelWithUnit);
         return _text.Append("</svg>").ToString();
     }
 
@@ -80,13 +100,13 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
     private void Line()
     {
         AppendAxisTitle(14, SweepChartText.MetricName(_plan.Metric));
-        AppendAxisTitle(794, SweepChartText.BytesAxis);
+        AppendAxisTitle(_layout.Width - 6, SweepChartText.BytesAxis);
         for (var tick = 0; tick <= 4; tick++)
         {
             var height = Y(_max * tick / 4, _max);
-            AppendPath("grid", string.Create(CultureInfo.InvariantCulture, $"M{_left} {height:0.#}h{Wide}"), "#d8dee4");
-            AppendText(_left - 8, height + 4, "end", Format(_max * tick / 4));
-            AppendText(_left + Wide + 8, height + 4, "start", Format(_maxBytes * tick / 4));
+            AppendPath("grid", string.Create(CultureInfo.InvariantCulture, $"M{Left} {height:0.#}h{Wide}"), "#d8dee4");
+            AppendText(Left - 8, height + 4, "end", Format(_max * tick / 4));
+            AppendText(Left + Wide + 8, height + 4, "start", Format(_maxBytes * tick / 4));
         }
 
         var known = Enumerable.Range(0, _plan.Points).Where(point => picture.Bands[point] is not null).ToList();
@@ -107,14 +127,13 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
 
         if (budget is { } limit)
         {
-            var steps = string.Create(CultureInfo.InvariantCulture, $"M{_left} {Y(limit, _maxBytes):0.#}h{Wide}");
+            var steps = string.Create(CultureInfo.InvariantCulture, $"M{Left} {Y(limit, _maxBytes):0.#}h{Wide}");
             AppendPath("budget", steps, "#8e1c07", "2 3");
         }
 
-        var every = (_plan.X.Values.Count + 11) / 12;
         for (var point = 0; point < _plan.Points; point++)
         {
-            if (point % every == 0)
+            if (HasLabel(point))
             {
                 AppendText(X(point), Top + High + Drop(point), "middle", _plan.X.TextOf(point));
             }
@@ -138,14 +157,14 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
         for (var point = 0; point < _plan.Points; point++)
         {
             var (row, column) = Math.DivRem(point, columns);
-            var x = _left + column * width;
+            var x = Left + column * width;
             var y = Top + (rows - 1 - row) * height;
-            if (column == 0 && row % ((rows + 11) / 12) == 0)
+            if (column == 0 && row % ((rows + MaxRowLabels - 1) / MaxRowLabels) == 0)
             {
-                AppendText(_left - 8, y + height / 2 + 4, "end", second.TextOf(row));
+                AppendText(Left - 8, y + height / 2 + 4, "end", second.TextOf(row));
             }
 
-            if (row == 0 && column % ((columns + 11) / 12) == 0)
+            if (row == 0 && HasLabel(column))
             {
                 AppendText(x + width / 2, Top + High + Drop(column), "middle", _plan.X.TextOf(column));
             }
@@ -204,19 +223,23 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
         var values = _plan.X.Values;
         if (_plan.X.HasWords)
         {
-            return _left + Wide * (point + 0.5) / values.Count;
+            return Left + Wide * (point + 0.5) / values.Count;
         }
 
         return values.Count == 1
-            ? _left + Wide / 2.0
-            : _left + (double)Wide * (values[point] - values[0]) / (values[^1] - values[0]);
+            ? Left + Wide / 2.0
+            : Left + (double)Wide * (values[point] - values[0]) / (values[^1] - values[0]);
     }
 
-    // The distance of a label from the drawing. Many words side by side need two rows.
-    private int Drop(int point) => _plan.X.HasWords && _plan.X.Values.Count > 6 && point % 2 == 1 ? 37 : 22;
+    // A word cannot be guessed from its neighbors.
+    private bool HasLabel(int column) =>
+        _plan.X.HasWords || column % ((_plan.X.Values.Count + _layout.MaxLabels - 1) / _layout.MaxLabels) == 0;
+
+    // The distance of a label from the drawing.
+    private int Drop(int point) => FirstDrop + point % LabelRows * LineHeight;
 
     // Values that were not reached are drawn at the top.
-    private static double Y(double figure, double most) =>
+    private double Y(double figure, double most) =>
         Top + High - (double.IsFinite(figure) ? Math.Min(1, figure / most) * High : High);
 
     private static double Max(IEnumerable<double> figures)
@@ -250,4 +273,6 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
     }
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
+
+    private sealed record Layout(int Width, int High, int Margin, int MaxLabels, int WordsPerRow);
 }

@@ -1,4 +1,5 @@
 using GossipLab.Tests.TestKit;
+using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;
@@ -12,7 +13,7 @@ public sealed class SweepJourneys(BrowserFixture browser)
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/sweep");
-        await Expect(visit.Find("sweep-example").GetByLabel("FanOut 6: median")).ToBeAttachedAsync();
+        await Expect(FindPoint(visit.Find("sweep-example"), "FanOut 6: median")).ToBeAttachedAsync();
 
         await visit.Find("sweep-submit").ClickAsync();
         await Expect(visit.Find("sweep-progress")).ToContainTextAsync("Done: 600 runs");
@@ -20,9 +21,23 @@ public sealed class SweepJourneys(BrowserFixture browser)
         await Expect(visit.Find("sweep-hints")).ToContainTextAsync("Model: the mean-field curve");
         await Expect(visit.Find("sweep-model")).ToHaveAttributeAsync("href", "/about/model");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
-        await visit.Find("sweep-chart").GetByLabel("FanOut 2: median").PressAsync("Enter");
+        await FindPoint(visit.Find("sweep-chart"), "FanOut 2: median").PressAsync("Enter");
 
         await Expect(visit.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex("/lab\\?.*&lab="));
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task A_phone_shows_all_points_of_a_chart_without_scrolling_sideways()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.Page.SetViewportSizeAsync(390, 844);
+        await visit.GoAsync("/sweep");
+        var example = visit.Find("sweep-example");
+        await Expect(FindPoint(example, "FanOut 6: median")).ToBeVisibleAsync();
+
+        var chart = example.GetByRole(AriaRole.Region);
+        Assert.Equal(0, await chart.EvaluateAsync<int>("box => box.scrollWidth - box.clientWidth"));
         Faults.AssertNone(visit.Errors);
     }
 
@@ -36,4 +51,8 @@ public sealed class SweepJourneys(BrowserFixture browser)
         await Expect(visit.Find("sweep-first")).ToHaveValueAsync("Nodes");
         Faults.AssertNone(visit.Errors);
     }
+
+    // The chart is there for each width, and one of them is hidden.
+    private static ILocator FindPoint(ILocator chart, string label) =>
+        chart.GetByLabel(label).Filter(new() { Visible = true });
 }
