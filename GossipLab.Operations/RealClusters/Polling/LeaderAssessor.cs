@@ -205,8 +205,8 @@ internal sealed class LeaderAssessor
 
     private string? LossesNote() => Losses <= MaxLosses ? null
         : $"Leaders{_place} have stepped down {Losses:N0} times in the last "
-            + $"{RaftHistory.LossLifetime.TotalMinutes:N0} minutes. Unless a freeze, failed members or a cut explain "
-            + "that, check the free disk space, the load and the network of "
+            + $"{RaftHistory.LossLifetime.TotalMinutes:N0} minutes. Unless restarts, a freeze, failed members or a "
+            + "cut explain that, check the free disk space, the load and the network of "
             + $"{NamesOf(_answering.Where(server => server.LostLeaderships > 0))}.";
 
     private string? UncheckedNote()

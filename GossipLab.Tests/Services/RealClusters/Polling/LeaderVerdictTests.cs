@@ -191,7 +191,7 @@ public sealed class LeaderVerdictTests
         Assert.StartsWith("Healthy", Lasting(Names(1), Names(1), Names(1)));
 
         Assert.Equal("Unknown: The servers keep losing their leader. Writes may fail. The leader is n2 according to "
-            + "n0, n1, n2. Leaders have stepped down 2 times in the last 2 minutes. Unless a freeze, failed "
+            + "n0, n1, n2. Leaders have stepped down 2 times in the last 2 minutes. Unless restarts, a freeze, failed "
             + "members or a cut explain that, check the free disk space, the load and the network of n0, n1.",
             Lasting(Names(2), Names(2), Names(2)));
         Assert.Equal(VerdictKind.Healthy, After(120, Names(2), Names(2), Names(2)).Kind);
