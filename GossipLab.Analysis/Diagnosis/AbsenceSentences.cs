@@ -177,14 +177,7 @@ internal static class AbsenceSentences
             Absence.Reset => ("was reset, and is outside the cluster", "were reset, and are outside the cluster"),
             Absence.Retired => ("was replaced by a new server", "were replaced by new servers"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
-            Absence.NotRejoined when same.Exists(absent => facts.Restarts.All(one => one.Author != absent.Member)) =>
-                ("has started, but has not joined", "have started, but have not joined"),
-
-            // Redis writes no line for CLUSTER MEET.
-            Absence.NotRejoined when !facts.Log.Program.ReportsProbes =>
-                ("was started again, but may not have rejoined", "were started again, but may not have rejoined"),
-            Absence.NotRejoined =>
-                ("was started again, but has not rejoined", "were started again, but have not rejoined"),
+            Absence.NotRejoined => DescribeOutside(facts, same),
             Absence.Suspected => ($"may still be suspected{byWhom}", $"may still be suspected{byWhom}"),
             Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
             Absence.FailedEarlier => ($"is still {word}{byWhom}", $"are still {word}{byWhom}"),
@@ -207,6 +200,19 @@ internal static class AbsenceSentences
         return $"{LogFacts.List([.. dated])} {several}";
 
         bool WritesOn(int member) => facts.Log.Members[member].HasLog && !EndState.HasFallenSilent(facts, member);
+    }
+
+    // Redis writes no line for CLUSTER MEET.
+    private static (string One, string Several) DescribeOutside(LogFacts facts, List<AbsentMember> same)
+    {
+        var isFirstStart = same.Exists(absent => facts.Restarts.All(one => one.Author != absent.Member));
+        return (isFirstStart, facts.Log.Program.ReportsProbes) switch
+        {
+            (true, true) => ("has started, but has not joined", "have started, but have not joined"),
+            (true, false) => ("has started, but may not have joined", "have started, but may not have joined"),
+            (false, true) => ("was started again, but has not rejoined", "were started again, but have not rejoined"),
+            _ => ("was started again, but may not have rejoined", "were started again, but may not have rejoined"),
+        };
     }
 
     private static string DescribePool(LogFacts facts, List<AbsentMember> same) =>

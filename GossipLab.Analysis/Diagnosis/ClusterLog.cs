@@ -267,6 +267,9 @@ public sealed record LogMember(string Name)
     /// <summary>The gossip port that it has reported at its last start; null if its log lacks that.</summary>
     internal string? GossipPort { get; init; }
 
+    /// <summary>The error in its configuration, if its log has that and no line with a time; otherwise null.</summary>
+    internal string? Rejection { get; init; }
+
     /// <summary>What shows that its log has more than one author, as part of a sentence; null if nothing.</summary>
     internal string? SignOfOthers { get; init; }
 

@@ -46,6 +46,12 @@ internal sealed class ClusterLogBuilder
     /// </summary>
     public void Add(LogSource source, LogMessage message, ReadOnlySpan<char> line)
     {
+        if (source.Now is null && message.Kind == LogEventKind.ConfigurationRejected)
+        {
+            source.Rejection = line[..Math.Min(line.Length, EventStore.MaxTextLength)].Trim().ToString();
+            return;
+        }
+
         if (source.Now is not { } at)
         {
             _untimed++;

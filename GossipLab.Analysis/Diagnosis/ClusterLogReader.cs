@@ -186,9 +186,10 @@ public sealed class ClusterLogReader
     {
         EndLine();
         _system.Flush();
-        if (!_hasText && _file >= 0)
+        if (_file >= 0 && (!_hasText || _latest[_file.Value] is { HasTimes: false, Rejection: not null }))
         {
             _latest[_file.Value].HasEmptyFile = true;
+            _hasText = false;
         }
 
         if (_untimed is { Length: > 0 } && _configuration is null && ++_configurations <= MaxConfigurations

@@ -129,8 +129,8 @@ internal static class Consequences
         if (facts.About(restart.Author, restart.At, restart.At + Soon)
             .FirstOf(found => found.Kind == LogEventKind.AddressChanged) is { } change)
         {
-            yield return facts.Cite(
-                $"{name} returned at a new address, {facts.AddressOf(change)}.", found => found == change);
+            var place = NewAddresses.DescribeChange(facts, change);
+            yield return facts.Cite($"{name} returned at {place}.", found => found == change);
         }
     }
 

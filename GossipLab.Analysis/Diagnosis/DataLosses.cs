@@ -34,6 +34,7 @@ internal static class DataLosses
         warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => DescribeAfterRestarts(facts, [.. same])));
         warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));
         warnings.AddRange(WipedShards.Describe(facts));
+        warnings.AddRange(TakenAddress.DescribeLoss(facts));
         if (facts.Survivors.Count > 0)
         {
             warnings.Add(SurvivingReplicas.Describe(facts, facts.Survivors));

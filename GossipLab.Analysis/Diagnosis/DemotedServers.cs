@@ -39,11 +39,15 @@ internal static class DemotedServers
         return members.Length == 0 ? null : $"{facts.NamesOf(members)} {what}.";
     }
 
+    /// <summary>Returns whether a line is the one in which a client lists itself as it starts.</summary>
+    public static bool IsStartOfClient(ClusterLog log, LogEvent found) =>
+        found is { Kind: LogEventKind.Joined, Line: >= 0 } && found.Subject == found.Author
+        && OfClient.IsIn(log.Texts[found.Line]);
+
     private static LikelyCause? FindOf(LogFacts facts, int server)
     {
-        // A process lists itself when it starts, and only a server joins the second pool.
-        var asClient = facts.By(server).Where(found => found is { Kind: LogEventKind.Joined, Line: >= 0 })
-            .Where(found => found.Subject == server && OfClient.IsIn(facts.Log.Texts[found.Line])).ToList();
+        // Only a server joins the second pool.
+        var asClient = facts.By(server).Where(found => IsStartOfClient(facts.Log, found)).ToList();
         if (asClient.Count == 0)
         {
             return null;

@@ -32,7 +32,7 @@ internal static class DiagnosisNotes
     private static IEnumerable<string> DescribeFailedStarts(ClusterLog log) => FailedStarts.FindRejected(log)
         .Take(MaxFailedStarts)
         .Select(found => $"{log.Members[found.Author].Name} could not start: its log ends with an error in its "
-            + $"configuration, \"{log.Texts[found.Line]}\". The reason is in that line or the next ones.");
+            + $"configuration, \"{found.Line}\". The reason is in that line or the next ones.");
 
     private static string DescribeShift(string names, TimeSpan shift)
     {

@@ -169,6 +169,7 @@ internal static class DiagnosisSteps
         causes.AddRange(UnreachedVoters.FindStopped(facts, causes));
         causes.AddRange(ReservedNames.Find(facts));
         causes.AddRange(OrphanedClients.Find(facts));
+        causes.AddRange([.. MovedMembers.FindUnknown(facts, causes)]);
         causes.AddRange(UnassignedSlots.Find(facts));
         causes.AddRange(FullReplicaBuffers.Find(facts));
         causes.AddRange(FailedSynchronizations.Find(facts, causes));
@@ -176,6 +177,7 @@ internal static class DiagnosisSteps
         causes.AddRange(LoopbackAddresses.Find(facts));
         causes.AddRange(FindLocalFaults(facts));
         causes.AddRange(ShardDowntimes.FindIncidents(facts, causes));
+        causes.AddRange(TakenAddress.FindIncidents(facts));
     }
 
     // These causes follow from the state at the end, and change it. Returns that state.
@@ -196,7 +198,7 @@ internal static class DiagnosisSteps
         amended = amended.ConvertAll(cause => LeaderVacancy.WithSuccessor(facts, FailedStarts.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => OwnReports.WithPanics(facts, StoppedProcesses.WithFirewall(cause)));
         amended = amended.ConvertAll(cause => Removals.Amend(facts, EmptyServers.Amend(facts, cause)));
-        return amended.ConvertAll(cause => Reboots.Amend(facts, cause));
+        return amended.ConvertAll(cause => Reboots.Amend(facts, MovedMembers.WithFate(facts, cause)));
     }
 
     private static List<LikelyCause> FindOthers(

@@ -19,13 +19,15 @@ internal static class EmptyServers
     /// <summary>Adds the loss to the incident of the restart. That is over only if a leader has acted on it.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
-        if (cause.Period.Until is not { } until || !Consistency.IsEnd(cause))
+        if (cause.Period.Until is not { } until || !(Consistency.IsEnd(cause) || cause.Kind == FaultKind.NameConflict))
         {
             return cause;
         }
 
+        // The others refuse a new address only after the start.
+        var lead = cause.Kind == FaultKind.NameConflict ? StartDuration : TimeSpan.Zero;
         var starts = facts.Restarts.Where(start => cause.Members.Contains(start.Author) && HasLostState(facts, start)
-            && start.At >= cause.Period.From && start.At <= until + StartDuration).ToList();
+            && start.At >= cause.Period.From - lead && start.At <= until + StartDuration).ToList();
         if (starts.Count == 0)
         {
             return cause;

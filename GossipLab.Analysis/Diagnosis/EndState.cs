@@ -79,6 +79,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         absent = ReportedExits.WithDown(facts, absent);
         absent.AddRange(FindCutOff(facts, causes, absent));
         absent.AddRange(FindEarlier(facts, absent));
+        absent.AddRange(TakenAddress.FindDown(facts, absent));
 
         // The flag on an old id tells less than that its node runs outside the cluster.
         var outside = NewIdentities.FindOutside(facts);
@@ -190,8 +191,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
     internal static bool HasNewId(LogFacts facts, LogOutage outage) => outage.IsOpen
         && facts.Log.Members[outage.Member].IsRenamed
-        && facts.By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
-            found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found)));
+        && (NewIdentities.IsOfOldId(facts, outage) || facts
+            .By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
+                found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found))));
 
     // Last come those that run, those of which only an earlier state is known, and those that went days ago.
     private static IEnumerable<string> DescribeAbsent(
@@ -390,6 +392,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         }
 
         var start = facts.By(outage.Member).Last(found => found.Kind == LogEventKind.Identified);
+        if (NewIdentities.IsOfOldId(facts, outage))
+        {
+            return NewIdentities.FindJoinLine(facts, start);
+        }
+
         var back = facts.Next(outage.Member, LogEventKind.Available, start.At);
         return back?.At > outage.To ? back : null;
     }

@@ -11,7 +11,9 @@ internal sealed class EventStore
     /// <summary>The time within which a repeated line gets no further text.</summary>
     public static readonly TimeSpan TextInterval = TimeSpan.FromSeconds(5);
 
-    private const int MaxTextLength = 300;
+    /// <summary>The length to which the text of a line is cut.</summary>
+    public const int MaxTextLength = 300;
+
     private const int FirstTexts = 3; // Evidence quotes the start of a fault.
 
     // Making room reads all events, so it is given up once it frees less than this.

@@ -49,7 +49,7 @@ internal static class FailedStarts
     public static LikelyCause RuleOutHang(LogFacts facts, LikelyCause cause)
     {
         if (cause is not { Kind: FaultKind.StoppedOrHung, Members: [var member], Period.Until: null }
-            || FindError(facts, member) is null)
+            || (FindError(facts, member) ?? facts.Log.Members[member].Rejection) is null)
         {
             return cause;
         }
@@ -113,11 +113,18 @@ internal static class FailedStarts
         select $"A start of {facts.NameOf(member)} failed at {facts.TimeOf(start.At)}, because another process had its "
             + "port or its files. That can be an earlier process of the same member.").Take(MaxTold);
 
-    /// <summary>Returns the errors in a configuration with which logs end.</summary>
+    /// <summary>Returns the members whose logs end with an error in their configuration, and that line.</summary>
     /// <remarks>Only a collector gives such a line a time, so a later time shows that a process ran.</remarks>
-    public static IEnumerable<LogEvent> FindRejected(ClusterLog log) => log.RejectedConfigurations
-        .GroupBy(found => found.Author).Where(own => log.Members[own.Key].Last <= own.Last().At + Moment)
-        .Select(own => own.LastOf(found => found.Line >= 0)).OfType<LogEvent>();
+    public static IEnumerable<(int Author, string Line)> FindRejected(ClusterLog log)
+    {
+        var afterLines = log.RejectedConfigurations.GroupBy(found => found.Author)
+            .Where(own => log.Members[own.Key].Last <= own.Last().At + Moment)
+            .Select(own => own.LastOf(found => found.Line >= 0)).OfType<LogEvent>()
+            .Select(found => (found.Author, log.Texts[found.Line]));
+        var alone = log.Members.Index().Where(one => one.Item is { HasLog: false, Rejection: not null })
+            .Select(one => (one.Index, one.Item.Rejection ?? ""));
+        return afterLines.Concat(alone);
+    }
 
     /// <summary>Returns the last start of a service if its port was in use, and nobody misses its member.</summary>
     /// <remarks>systemd starts no second process, so somebody may have started the member by hand.</remarks>

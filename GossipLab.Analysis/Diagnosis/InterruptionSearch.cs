@@ -30,6 +30,7 @@ internal static class InterruptionSearch
             .Concat(LastEvidence.FindUnservedShards(facts, state))
             .Concat(LostService.FindUnservedSlots(facts, state))
             .Concat(NewIdentities.FindUnservedSlots(facts, state))
+            .Concat(TakenAddress.FindUnservedSlots(facts))
             .Concat(ShardDowntimes.Find(facts))
             .Concat(TotalOutages.FindLasting(facts))
             .Concat(FailedStores.FindPastOutage(facts, causes))

@@ -87,8 +87,11 @@ public enum FaultKind
     /// <summary>A member without peers warns that it cannot spread its updates. That is harmless.</summary>
     SingleInstance,
 
-    /// <summary>The nodes restarted at new addresses, and try the old ones of each other.</summary>
+    /// <summary>Members restarted at new addresses, and the old ones are still tried.</summary>
     OldAddresses,
+
+    /// <summary>A node started at the address of a primary of another shard.</summary>
+    TakenAddress,
 
     /// <summary>A replica cannot take over from its failed primary.</summary>
     FailoverBlocked,

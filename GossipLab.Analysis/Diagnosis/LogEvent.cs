@@ -35,6 +35,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is a forced failover, or the leave of a member that was listed as failed.</summary>
     internal bool IsForced { get; init; }
 
+    /// <summary>Whether the line names its subject by an id that the last process of that node does not have.</summary>
+    internal bool IsOfOldId { get; init; }
+
     /// <summary>Whether the line is a loss of the majority that no other log confirms.</summary>
     internal bool IsUnconfirmed { get; init; }
 

@@ -455,4 +455,7 @@ public enum LogEventKind
 
     /// <summary>The author cannot listen at an address. It goes on if that address is optional.</summary>
     BindFailed,
+
+    /// <summary>The author ends its gossip for good, because most members know its name at another address.</summary>
+    NameLost,
 }

@@ -127,6 +127,12 @@ internal sealed class LogFacts
     /// <summary>The restarts of all nodes at new addresses that were repaired.</summary>
     public List<MovedNodes> Moves => field ??= MovedNodes.Find(this);
 
+    /// <summary>The starts of nodes at the address of a primary of another shard.</summary>
+    public List<TakenAddress> TakenAddresses => field ??= TakenAddress.Find(this);
+
+    /// <summary>The members of memberlist whose last start was at a new address, by index.</summary>
+    public Dictionary<int, MemberMove> MemberMoves => field ??= MovedMembers.Find(this);
+
     /// <summary>Number of members in the middle of the problems that are left, or else at the end.</summary>
     public int Size => Sizes.At(Problems.Count > 0 ? Problems[Problems.Count / 2].At : End);
 
@@ -136,6 +142,10 @@ internal sealed class LogFacts
     // Only programs without probes have lines that name a node by its address alone.
     private string?[] NodeAddresses => field ??= [.. Enumerable.Range(0, Log.Members.Count)
         .Select(member => Log.Program.ReportsProbes ? null : ReplicationPeers.FindAddress(this, member))];
+
+    private ILookup<string, int> MembersByHost => field ??= Enumerable.Range(0, MemberCount)
+        .SelectMany(member => Log.Members[member].Addresses.Select(LogAddress.Host).Distinct(), KeyValuePair.Create)
+        .ToLookup(one => one.Value, one => one.Key);
 
     private ReplicationRoles Roles => field ??= new ReplicationRoles(Log);
 
@@ -211,12 +221,7 @@ internal sealed class LogFacts
     public IEnumerable<int> MembersAtHostOf(LogEvent found) => MembersAtHostOf(AddressOf(found));
 
     /// <summary>Returns the members that have announced the host of an address.</summary>
-    public IEnumerable<int> MembersAtHostOf(string endpoint)
-    {
-        var host = LogAddress.Host(endpoint);
-        return Enumerable.Range(0, MemberCount)
-            .Where(member => Log.Members[member].Addresses.Any(address => LogAddress.Host(address) == host));
-    }
+    public IEnumerable<int> MembersAtHostOf(string endpoint) => MembersByHost[LogAddress.Host(endpoint)];
 
     /// <summary>Returns a node that has an address; null if none is known to have it.</summary>
     public int? NodeAt(string address) => Array.IndexOf(NodeAddresses, address) is >= 0 and var node ? node : null;

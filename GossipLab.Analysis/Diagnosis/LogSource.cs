@@ -74,6 +74,9 @@ internal sealed class LogSource(int index, string path)
     /// <summary>Whether the log has lines of level DEBUG about the cluster.</summary>
     public bool IsVerbose { get; set; }
 
+    /// <summary>The error in a configuration with which a log without times ends; null if there is none.</summary>
+    public string? Rejection { get; set; }
+
     /// <summary>The gossip port in the last greeting; null if there is none.</summary>
     public string? GossipPort { get; set; }
 

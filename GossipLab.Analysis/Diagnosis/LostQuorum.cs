@@ -260,13 +260,19 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // A candidate asks each server for its vote, and a connection takes 10 s to time out.
     private static string? DescribeTimeouts(LogFacts facts, int[] running)
     {
-        var timeouts = facts.Log.RaftTimeouts.Where(found => facts.End - found.At <= 2 * MaxElection
-            && running.Contains(found.Author) && running.Contains(found.Subject)).ToList();
+        var byAge = facts.Log.RaftTimeouts.Where(found => facts.End - found.At <= 2 * MaxElection
+                && running.Contains(found.Author) && running.Contains(found.Subject))
+            .ToLookup(found => MovedMembers.IsOfOldAddress(facts, found));
+        var timeouts = byAge[false].ToList();
+        int[] moved = [.. byAge[true].Where(found => MovedMembers.IsUnknownTo(facts, found.Author, found.Subject))
+            .Select(found => found.Subject).Distinct().Order()];
         var origin = timeouts.DistinctBy(found => found.Author).ToList() is [var only]
             ? $" Only {facts.NameOf(only.Author)} reports them, so the fault can be on its side." : "";
         int[] unreached = [.. timeouts.Select(found => found.Subject).Distinct().Order()];
         return (unreached, RaftPort.FindEnds(timeouts)) switch
         {
+            ([], _) when moved.Length > 0 => $" Raft still dials the old address of {facts.NamesOf(moved)}. It takes "
+                + "a new one only after the gossip has accepted that, so stop no server meanwhile.",
             ([], _) => null,
             ([_, _, ..], [var common]) when unreached.Contains(common) =>
                 $" Connections of Raft to and from {facts.NameOf(common)} time out: repair its network first.",

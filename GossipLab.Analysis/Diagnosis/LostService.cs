@@ -263,7 +263,8 @@ internal static class LostService
     // A primary that was replaced has no slots, and a node under a new id already runs.
     private static bool NeedsNoStart(LogFacts facts, LikelyCause end, EndState state) =>
         state.Absent.Where(one => end.Members.Contains(one.Member)).ToList() is [_, ..] absent
-        && absent.TrueForAll(one => one.Kind == Absence.NotRejoined || StaleReplicas.HasSuccessor(facts, one));
+        && absent.TrueForAll(one =>
+            one.Kind is Absence.NotRejoined or Absence.Replaced || StaleReplicas.HasSuccessor(facts, one));
 
     // Only a majority reaches a verdict.
     private static bool HasMajorityAgain(LogFacts facts, LikelyCause loss) => facts.Within(loss.From, facts.End)

@@ -36,21 +36,24 @@ internal static class MemberCauses
             IsNear(found) && (found.Kind == LogEventKind.AddressConflict || !(found.At <= start));
 
         var crash = facts.Problems.FirstOf(found => found.Kind == LogEventKind.Started && Explains(found));
-        var restart = crash is not { } after ? "" : " If it returned, a crash or a kill came first: no shutdown "
-            + $"precedes its start at {facts.TimeOf(after.At)}.";
+        var move = facts.MemberMoves.GetValueOrDefault(member);
+        var isMove = move is not null && (move.Start.At - lines[0].At).Duration() <= Aftermath;
+        var opening = isMove ? "A" : "If it returned, a";
+        var restart = crash is not { } after || facts.Starts.MayHideShutdown(after) ? ""
+            : $" {opening} crash or a kill came first: no shutdown precedes its start at {facts.TimeOf(after.At)}.";
+        var (title, pastTitle) = DescribeConflict(facts, name, isMove ? move : null);
         var isListed = facts.Outages.Any(one => one is { IsOpen: true, FirstFailure: { } first } && IsNear(first));
         return new Explanation(new LikelyCause(FaultKind.NameConflict, [member])
         {
             IsStated = true,
             Period = isListed || exclusion.AcceptedAt is not null
                 ? new IncidentPeriod(exclusion.From, exclusion.AcceptedAt) : default,
-            Title = $"Two addresses claim the name {name}: it returned at a new address, or the name is used twice."
-                + restart,
+            Title = title + restart,
             Advice = "After a crash or a shutdown without a leave, the others accept a new address after 30 s at the "
                 + "earliest (LAN default). An agent that writes \"minority in name conflict resolution\" has quit the "
                 + $"gossip, and returns only if you restart it after that time. Let {name} leave before a planned "
-                + "move, and check that the others can reach its new address. If two members have the name, give "
-                + "each its own.",
+                + "move, and check that the others can reach its new address."
+                + (isMove ? "" : " If two members have the name, give each its own."),
             For =
             [
                 facts.Cite($"{LogFacts.Count(conflicts.Count, "message")} about a conflicting address.",
@@ -59,10 +62,21 @@ internal static class MemberCauses
             ],
         }, Explains)
         {
-            Recurrence = new(Recovery.Join,
-                $"Two addresses claimed the name {name}: it returned at a new address, or the name was used twice."
-                + restart),
+            Recurrence = new(Recovery.Join, pastTitle + restart),
         };
+    }
+
+    private static (string Present, string Past) DescribeConflict(LogFacts facts, string name, MemberMove? move)
+    {
+        if (move is null)
+        {
+            return ($"Two addresses claim the name {name}: it returned at a new address, or the name is used twice.",
+                $"Two addresses claimed the name {name}: it returned at a new address, or the name was used twice.");
+        }
+
+        var start = $"{name} started at the new address {move.NewHost} at {facts.TimeOf(move.Start.At)}";
+        return ($"{start}. Others refuse it while they remember {move.OldHost}.",
+            $"{start}. Others refused it while they remembered {move.OldHost}.");
     }
 
     /// <summary>Finds a member that the others refuse, because of its id or its data center.</summary>

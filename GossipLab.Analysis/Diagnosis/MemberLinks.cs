@@ -68,6 +68,8 @@ internal sealed partial class MemberLinks(
         var ofAddress = PlacesOf(owners);
         var written = sources.ToLookup(source => authors[source.Index]);
         var announced = _announced.ToLookup(one => MemberOf(one.Name), one => one.Address);
+        var oldIds = written.SelectMany(own => own.OrderBy(log => log.Last).SelectMany(log => log.OwnNames)
+            .Where(LogName.IsNodeId).Reverse().Distinct().Skip(1)).ToHashSet();
         return new ClusterLog
         {
             Members =
@@ -83,6 +85,7 @@ internal sealed partial class MemberLinks(
             Events = LogClocks.InOrder(WithoutCopies(ofSource).Select(found => found with
             {
                 Author = ofSource[found.Author],
+                IsOfOldId = oldIds.Count > 0 && found.Subject >= 0 && oldIds.Contains(names[found.Subject]),
                 Subject = found.Subject switch
                 {
                     ClusterLogBuilder.Itself => ofSource[found.Author],
@@ -375,6 +378,7 @@ internal sealed partial class MemberLinks(
         Silences = [.. logs.SelectMany(log => log.Silences).OrderBy(silence => silence.From)],
         IsVerbose = logs.Any(log => log.IsVerbose),
         GossipPort = logs.MaxBy(log => log.Last)?.GossipPort,
+        Rejection = logs.Select(log => log.HasTimes ? null : log.Rejection).FirstOrDefault(line => line is not null),
         IsUnfiltered = logs.Any(log => log.Filter.HasOtherLine),
         Shift = logs.MaxBy(log => log.Last)!.Shift,
         Saved = logs.MaxBy(log => log.Last)?.Saved,

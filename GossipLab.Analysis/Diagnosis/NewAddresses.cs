@@ -10,6 +10,7 @@ internal static class NewAddresses
     public static readonly TimeSpan MaxUntilFlag = TimeSpan.FromSeconds(45);
 
     private const int MaxTold = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Together = MajorityLosses.Together;
 
     /// <summary>Returns the last change of address of each node, unless a replication has used that address.</summary>
@@ -106,7 +107,8 @@ internal static class NewAddresses
                 + "can connect." : ", and no known line shows that it is reached there. Check that the other nodes can "
                 + "connect to it."));
 
-    private static string DescribeChange(LogFacts facts, LogEvent change) => HadOtherAddress(facts, change)
+    /// <summary>Returns "a new address" with that address, and a reservation if only a port can be new.</summary>
+    public static string DescribeChange(LogFacts facts, LogEvent change) => HadOtherAddress(facts, change)
         ? $"a new address, {facts.AddressOf(change)}"
         : $"a new address or bus port (now at {facts.AddressOf(change)})";
 
@@ -124,7 +126,15 @@ internal static class NewAddresses
         is { Kind: LogEventKind.Joined, IsInferred: false };
 
     // A new port of the cluster bus gives the same line, with the old address.
-    private static bool HadOtherAddress(LogFacts facts, LogEvent change) => facts.Log.OwnHosts.Any(own =>
-        own.Author == change.Subject && own.At < change.At
-        && facts.AddressOf(own) != LogAddress.Host(facts.AddressOf(change)));
+    private static bool HadOtherAddress(LogFacts facts, LogEvent change)
+    {
+        return facts.Log.OwnHosts.Any(own => own.Author == change.Subject && own.At < change.At
+                && facts.AddressOf(own) != LogAddress.Host(facts.AddressOf(change)))
+            || facts.Within(change.At, change.At + Moment).Any(IsTurnOfReplica);
+
+        bool IsTurnOfReplica(LogEvent found) => found.Kind == LogEventKind.Following && found.Address == change.Address
+            && facts.By(found.Author, TimeSpan.MinValue, change.At)
+                .LastOf(before => before.Kind == LogEventKind.Following && before.At < change.At)
+                is { } last && last.Address != found.Address;
+    }
 }

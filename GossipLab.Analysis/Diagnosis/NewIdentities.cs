@@ -22,6 +22,9 @@ internal static class NewIdentities
     private const string AfterWipe = "No known replica of that primary has keys, so no failover helps. Look for "
         + "the old volumes or a backup first. Without them, its slots have to be assigned again, and are empty.";
 
+    private const string AfterJoin = "If CLUSTER NODES lists slots for the old id, check INFO keyspace on its replica, "
+        + "and run CLUSTER FAILOVER FORCE there if that has the keys. Otherwise look for the old volumes or a backup.";
+
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the nodes that no line shows in the cluster since such a start.</summary>
@@ -35,6 +38,16 @@ internal static class NewIdentities
     /// <summary>Returns whether a start is that of a process with a new id which has not joined.</summary>
     public static bool IsOutside(LogFacts facts, LogEvent start) => FindStarts(facts).Any(own =>
         own.Author == start.Author && (own.At - start.At).Duration() <= StartDuration && FindJoin(facts, own) is null);
+
+    /// <summary>Returns whether all verdicts of an outage name an id that its node has had before.</summary>
+    public static bool IsOfOldId(LogFacts facts, LogOutage outage) => outage.FirstFailure is { IsOfOldId: true }
+        && facts.Next(outage.Member, LogEventKind.Identified, TimeSpan.MinValue) is not null
+        && facts.About(outage.Member, outage.From, outage.To)
+            .All(found => found.IsOfOldId || found.Kind is not (LogEventKind.Failed or LogEventKind.DeclaredFailed));
+
+    /// <summary>Returns the first line that shows a node in the cluster after such a start; null if none.</summary>
+    public static LogEvent? FindJoinLine(LogFacts facts, LogEvent start) =>
+        facts.By(start.Author, start.At, facts.End).SkipWhile(found => found != start).FirstOf(IsOfMember);
 
     /// <summary>Returns an incident for each former member that is outside, unless it has one that lasts.</summary>
     public static List<LikelyCause> FindIncidents(LogFacts facts, List<LikelyCause> incidents) =>
@@ -70,8 +83,12 @@ internal static class NewIdentities
     }
 
     /// <summary>Returns the nodes that are outside the cluster, and whose old id may still have slots.</summary>
-    public static IEnumerable<int> FindUnreplaced(LogFacts facts) => FindStarts(facts)
-        .Where(start => FindJoin(facts, start) is null && MayOwnSlots(facts, start)).Select(start => start.Author);
+    public static IEnumerable<int> FindUnreplaced(LogFacts facts) =>
+        FindStartsOfPrimaries(facts).Where(start => FindJoin(facts, start) is null).Select(start => start.Author);
+
+    /// <summary>Returns the starts under a new id of nodes that may have been primaries without a successor.</summary>
+    public static IEnumerable<LogEvent> FindStartsOfPrimaries(LogFacts facts) =>
+        FindStarts(facts).Where(start => MayOwnSlots(facts, start));
 
     /// <summary>Returns the nodes that have loaded keys under a new id, and have followed no primary since.</summary>
     public static IEnumerable<int> FindWithKeys(LogFacts facts) => (
@@ -97,7 +114,10 @@ internal static class NewIdentities
         var advice = Array.TrueForAll(members, HasReplicated)
             ? "Replication has begun since. Check with CLUSTER NODES that no old id is left, above all none with slots."
             : facts.Log.Program.UnflaggedOldId;
-        return members.Length == 0 ? null : $"{DescribeOrigin(facts, members)} {advice}";
+        var shard = members.Count(member => WipedShards.FindWithoutRoles(facts).Exists(one => one.Author == member)) < 2
+            ? ""
+            : " If its replica is among these nodes, no failover helps: look for the old volumes or a backup first.";
+        return members.Length == 0 ? null : $"{DescribeOrigin(facts, members)} {advice}{shard}";
 
         bool HasReplicated(int member) => facts.By(member)
             .LastOf(found => found.Kind is LogEventKind.Identified or LogEventKind.Synchronized)
@@ -107,7 +127,9 @@ internal static class NewIdentities
     /// <summary>Says which of the nodes outside the cluster have an old id that is flagged.</summary>
     public static IEnumerable<string> DescribeOldIds(LogFacts facts, List<AbsentMember> absent) =>
         from one in absent
-        where one.Kind == Absence.NotRejoined && facts.OutagesOf(one.Member)
+        where one.Kind == Absence.NotRejoined || FindStarts(facts).Any(start => start.Author == one.Member
+            && HasLeftSlots(facts, start))
+        where facts.OutagesOf(one.Member)
             .Any(outage => outage.First.Kind != LogEventKind.Unheard && EndState.HasNewId(facts, outage))
         select $"The old id of {facts.NameOf(one.Member)} is {facts.Log.Program.FailedWord}.";
 
@@ -203,6 +225,11 @@ internal static class NewIdentities
         var starts = FindStarts(facts).Where(start => cause.Members.Contains(start.Author)
             && start.At >= cause.Period.From - StartDuration && start.At <= until + StartDuration).ToList();
         var outside = starts.FindAll(start => FindJoin(facts, start) is null);
+        if (outside.Count == 0 && starts.FindAll(start => HasLeftSlots(facts, start)) is [_, ..] owners)
+        {
+            return WithUnservedSlots(facts, cause, owners);
+        }
+
         if (outside.Count == 0)
         {
             var joins = starts.Select(start => FindJoin(facts, start)).OfType<TimeSpan>();
@@ -239,6 +266,27 @@ internal static class NewIdentities
                 + $"{facts.TimeOf(start.At)}. No known line shows a failover, so requests to its slots fail, unless "
                 + "they were assigned again.",
         };
+
+    // The new id has joined, but nodes refuse commands since the old one was flagged.
+    private static bool HasLeftSlots(LogFacts facts, LogEvent start) => FindJoin(facts, start) is not null
+        && MayOwnSlots(facts, start) && MajorityLosses.WasUnavailable(facts.Within(start.At - ProblemPeriod.Pause,
+            facts.End).Where(found => found.Author != start.Author), TimeSpan.MaxValue)
+        && facts.OutagesOf(start.Author).Any(outage => outage.IsOpen && IsOfOldId(facts, outage));
+
+    private static LikelyCause WithUnservedSlots(LogFacts facts, LikelyCause cause, List<LogEvent> owners)
+    {
+        int[] members = [.. owners.Select(start => start.Author)];
+        var rescue = owners.TrueForAll(start => WipedShards.IsWiped(facts, start.Author)) ? AfterWipe : AfterJoin;
+        return cause with
+        {
+            Title = $"{cause.Title} {facts.NamesOf(members)} has joined under a new id, but its old id can still have "
+                + "the slots.",
+            Advice = $"{rescue} Then remove the old id with CLUSTER FORGET on every node.",
+            Period = cause.Period with { Until = null, LastSeen = null, IsFlagHeld = false },
+            Returned = [.. cause.Members.Except(members)],
+            For = [.. cause.For, facts.Cite("It found no saved state of the cluster.", owners.Contains)],
+        };
+    }
 
     private static string AdviseOn(LogFacts facts, List<LogEvent> outside) =>
         outside.FindAll(start => MayOwnSlots(facts, start)) switch
@@ -296,8 +344,7 @@ internal static class NewIdentities
         : facts.Authors.Select(member => facts.By(member).LastOf(found => found.Kind == LogEventKind.Identified))
             .OfType<LogEvent>().Where(start => WasMember(facts, start) || HasOlderCluster(facts, start));
 
-    private static TimeSpan? FindJoin(LogFacts facts, LogEvent start) => facts.By(start.Author, start.At, facts.End)
-        .SkipWhile(found => found != start).FirstOf(IsOfMember)?.At;
+    private static TimeSpan? FindJoin(LogFacts facts, LogEvent start) => FindJoinLine(facts, start)?.At;
 
     private static bool WasMember(LogFacts facts, LogEvent start) => facts.Starts.FollowsSnapshot(start)
         || facts.By(start.Author).TakeWhile(found => found != start).Any(found =>

@@ -459,7 +459,8 @@ internal static class RaftPort
         var to = timeout.At + MaxPause;
         var last = facts.About(timeout.Subject, TimeSpan.MinValue, to).LastOf(found => found.Author == timeout.Author
             && found is { IsAnnouncement: true, IsSecondPool: false });
-        if (last is not { Kind: LogEventKind.Joined } join || join.At >= from || timeout.Author == timeout.Subject)
+        if (last is not { Kind: LogEventKind.Joined } join || join.At >= from || timeout.Author == timeout.Subject
+            || (MovedMembers.IsOfOldAddress(facts, timeout) && !MovedMembers.IsOfOldAddress(facts, join)))
         {
             return false;
         }

@@ -84,7 +84,10 @@ internal static class ReplicaCauses
         {
             var member = change.Subject;
             var address = facts.AddressOf(change);
-            var failed = attempts.Where(one => one.At > change.At && one.At < change.At + Together)
+
+            // A later process can be at another address, of which nobody has heard.
+            var end = facts.By(member, change.At + Moment, facts.End).FirstOf(OwnLines.IsStartOrStop)?.At;
+            var failed = attempts.Where(one => one.At > change.At && one.At < change.At + Together && !(one.At > end))
                 .Count(one => PrimaryOf(facts, one) == address);
             var isMissed = accused.Contains(member) && facts.Outages.Any(outage => outage.Member == member
                 && outage.IsOpen && outage.From > change.At && ReachesOthers(facts, outage));

@@ -51,7 +51,8 @@ internal static class ReplicationPeers
     public static int? FindAsked(LogFacts facts, LogEvent request)
     {
         var address = facts.AddressOf(request);
-        return facts.NodeAt(address) ?? facts.Within(request.At - Moment, request.At + Moment)
+        var known = FindFollowedMove(facts, request) ?? facts.NodeAt(address);
+        return known ?? facts.Within(request.At - Moment, request.At + Moment)
             .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected && HadAddress(found.Author))?.Author
             ?? FindAt(facts, address, request);
 
@@ -246,6 +247,17 @@ internal static class ReplicationPeers
         return named is { Address: >= 0 } found ? facts.AddressOf(found) : null;
 
         static bool IsAttempt(LogEvent found) => found.Kind == LogEventKind.Following;
+    }
+
+    // The node that had this address before can be down, and still be known by it.
+    private static int? FindFollowedMove(LogFacts facts, LogEvent request)
+    {
+        var move = facts.TakenAddresses.FindLast(one => one.Change.Address == request.Address
+            && one.Change.At <= request.At + Moment)?.Change;
+        return move is { } change && change.Author != request.Author
+            && facts.By(request.Author, change.At - Moment, request.At)
+                .LastOf(found => found.Kind == LogEventKind.AddressChanged && found.Address == request.Address)
+                is { } own ? own.Subject : null;
     }
 
     // A node that has restarted need not report its address again. A replica follows the move of its primary at once.

@@ -27,10 +27,24 @@ internal static class ReusedAddresses
             where inTurn.Count > 1
             from address in same
             select (address, inTurn)).ToDictionary();
+        var clients = log.Events.Where(found => DemotedServers.IsStartOfClient(log, found))
+            .Select(found => found.Author).Except(log.Events.Where(one => one.IsSecondPool).Select(one => one.Subject))
+            .ToHashSet();
         return log with { Events = log.Events.Select(WithOwner).ToArray() };
 
-        LogEvent WithOwner(LogEvent found) => !owners.TryGetValue(found.Subject, out var inTurn) ? found
-            : found with { Subject = (inTurn.LastOf(first => first.At <= found.At) ?? inTurn[0]).Subject };
+        // Raft goes on to dial a server whose address a client has got.
+        LogEvent WithOwner(LogEvent found)
+        {
+            if (!owners.TryGetValue(found.Subject, out var inTurn))
+            {
+                return found;
+            }
+
+            var isForServer = found.Kind is LogEventKind.RaftRefused or LogEventKind.RaftTimeout
+                or LogEventKind.RequestRefused or LogEventKind.RequestTimeout;
+            var owner = inTurn.LastOf(one => one.At <= found.At && !(isForServer && clients.Contains(one.Subject)));
+            return found with { Subject = (owner ?? inTurn[0]).Subject };
+        }
     }
 
     /// <summary>Names the sender of packets, which tell only an address, as the subject of a sentence.</summary>

@@ -251,7 +251,18 @@ internal static class StaleReplicas
     // A primary is flagged only a timeout after its end. One that still runs reports the return of its replica.
     private static bool HasMetAgain(LogFacts facts, LogOutage primary, LogOutage replica) =>
         primary.From - replica.End > MaxDetection || facts.By(primary.Member, replica.From, primary.From)
-            .Any(found => found.Kind == LogEventKind.Joined && found.Subject == replica.Member);
+            .Any(found => found.Kind == LogEventKind.Joined && found.Subject == replica.Member)
+        || HasKeptConnection(facts, primary, replica);
+
+    // A replica that wakes up reads at once that its connection was closed meanwhile. After a cut, that takes longer.
+    private static bool HasKeptConnection(LogFacts facts, LogOutage primary, LogOutage replica)
+    {
+        var lines = facts.By(replica.Member, replica.From - MaxSpread, primary.From);
+        return !lines.Any(found => found.Kind is LogEventKind.LostMajority or LogEventKind.PossiblyFailing
+                && found.At <= replica.End + Moment)
+            && lines.FirstOf(found => found.Kind == LogEventKind.PrimaryLost) is { } loss
+            && loss.At - replica.End > Moment / 2 && !ReplicationPeers.IsDropped(facts.Log, loss);
+    }
 
     // Valkey reports the suspicion of a single node. All nodes miss one that has failed at about the same time.
     private static DataWarning? DescribeEarlyMiss(LogFacts facts, LogEvent won, List<LogEvent> latestFirst)

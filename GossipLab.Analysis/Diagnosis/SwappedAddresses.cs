@@ -188,7 +188,8 @@ internal static class SwappedAddresses
                 + $"from the restart on, show whether they have found each other. {Check}")
             .LastOrDefault();
 
-        static bool IsTold(LikelyCause cause) => cause is { Kind: FaultKind.OldAddresses, Period.Until: null };
+        static bool IsTold(LikelyCause cause) =>
+            cause is { Kind: FaultKind.OldAddresses or FaultKind.TakenAddress, Period.Until: null };
     }
 
     // The loss is saved, so it outlasts a restart under the same id.

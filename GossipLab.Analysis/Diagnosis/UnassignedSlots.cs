@@ -147,7 +147,8 @@ internal static class UnassignedSlots
         var until = outage.IsOpen ? facts.End : outage.End - Moment;
         var served = facts.About(outage.Member, outage.From, outage.To)
             .Select(verdict => FindServiceWithout(facts, verdict)).OfType<LogEvent>().FirstOf(one => one.At <= until);
-        if ((served ?? FindDesertion(facts, outage, until)) is not { } sign)
+        if ((served ?? FindDesertion(facts, outage, until)) is not { } sign
+            || WipedShards.IsWiped(facts, outage.Member))
         {
             return null;
         }

@@ -176,14 +176,20 @@ internal static class UnreachedVoters
         var names = facts.NamesOf(ends);
         var between = others.Length == 0
             ? $"{names}, in both directions" : $"{names} and the servers {facts.NamesOf(others)}";
+        var areSilent = Array.TrueForAll(others, other => facts.Log.Members[other].Last < timeouts[0].At - MaxDial);
+        var advice = (others, areSilent) switch
+        {
+            ([], _) => $"Check the route and the firewall rules between {names}, for the port in the quoted lines.",
+            (_, true) => $"The logs of {facts.NamesOf(others)} end before that: look first whether they run. If "
+                + $"so, look at the network and the firewall of {names}, which all these connections have in common.",
+            _ => $"Look first at the network and the firewall of {names}, which all these connections have in "
+                + "common. Then look whether the other servers run, and whether their port is open for TCP.",
+        };
         return new LikelyCause(FaultKind.Unknown, ends)
         {
             Title = $"Connections to the port of Raft timed out between {between}. No cause was found."
                 + RaftServers.DescribeSignOfRepair(facts, timeouts[^1].At),
-            Advice = others.Length == 0
-                ? $"Check the route and the firewall rules between {names}, for the port in the quoted lines."
-                : $"Look first at the network and the firewall of {names}, which all these connections have in "
-                    + "common. Then look whether the other servers run, and whether their port is open for TCP.",
+            Advice = advice,
             From = timeouts[0].At,
             To = timeouts[^1].At,
             Period = new IncidentPeriod(timeouts[0].At, Until: null) { LastSeen = timeouts[^1].At },

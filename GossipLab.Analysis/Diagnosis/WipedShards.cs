@@ -8,10 +8,50 @@ internal static class WipedShards
 {
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(5);
 
-    /// <summary>Returns a warning for each such shard.</summary>
+    /// <summary>Returns a warning for each such shard, and one for nodes whose former roles no line tells.</summary>
     public static IEnumerable<DataWarning> Describe(LogFacts facts) =>
-        from primary in NewIdentities.FindUnreplaced(facts)
-        let starts = FindStarts(facts, primary)
+        DescribeKnown(facts).Concat(DescribeUnnamed(facts));
+
+    /// <summary>Returns the empty starts under new ids with which logs begin; none unless there are several.</summary>
+    public static List<LogEvent> FindWithoutRoles(LogFacts facts)
+    {
+        var starts = NewIdentities.FindOutside(facts).Select(outside => FindEmptyStart(facts, outside.Member))
+            .OfType<LogEvent>().Where(start => facts.Starts.BeginsLog(start)).ToList();
+        return starts.Count > 1 ? starts : [];
+    }
+
+    // Slots are unserved, so one of the flagged ids is a primary. A replica of it that runs would say so.
+    private static IEnumerable<DataWarning> DescribeUnnamed(LogFacts facts)
+    {
+        var starts = FindWithoutRoles(facts);
+        int[] ids =
+        [
+            .. facts.AllOutages.Where(outage => outage.IsOpen && !facts.Log.Members[outage.Member].HasFile)
+                .Select(outage => outage.Member).Distinct().Order(),
+        ];
+        if (starts.Count == 0 || ids.Length < 2 || facts.Authors.Any(member => HasLostPrimary(facts, member))
+            || !facts.Authors.Any(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)))
+        {
+            yield break;
+        }
+
+        yield return new DataWarning(starts, $"Data may be lost: {DataLosses.ListWithTimes(facts, starts)} started "
+            + $"without keys and under new ids. {facts.NamesOf(ids)} can be their old ids, and no log is that of a "
+            + "replica which misses its primary. If they were a primary and all its replicas, only their old volumes "
+            + "or a backup have the keys of that shard. CLUSTER NODES on another node shows their roles.")
+        {
+            Extent = LossExtent.PerhapsAll,
+        };
+    }
+
+    private static bool HasLostPrimary(LogFacts facts, int member) => facts.By(member).LastOf(found => found.Kind
+        is LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable
+        or LogEventKind.Synchronized or LogEventKind.Promoted)
+        is { Kind: not (LogEventKind.Synchronized or LogEventKind.Promoted) };
+
+    private static IEnumerable<DataWarning> DescribeKnown(LogFacts facts) =>
+        from primary in NewIdentities.FindStartsOfPrimaries(facts)
+        let starts = FindStarts(facts, primary.Author)
         where starts.Count > 0
         select new DataWarning(starts, $"Data may be lost: {DataLosses.ListWithTimes(facts, starts)} started without "
             + "keys and under new ids. They were a primary and all its replicas in these logs. Unless there is a "
@@ -20,22 +60,36 @@ internal static class WipedShards
             Extent = LossExtent.PerhapsAll,
         };
 
-    /// <summary>Returns whether a primary and all nodes that have ever followed it are empty and outside.</summary>
+    /// <summary>Returns whether a primary and all nodes that followed it have started empty.</summary>
     public static bool IsWiped(LogFacts facts, int primary) => FindStarts(facts, primary).Count > 0;
 
     // The start of the primary and those of its replicas; empty if one may have keys, or if it had no replica.
     private static List<LogEvent> FindStarts(LogFacts facts, int primary)
     {
-        var replicas = facts.Authors.Where(member => member != primary && facts.By(member).Any(found =>
-            found.Kind == LogEventKind.Following && ReplicationPeers.NamedThen(facts, found, primary))).ToList();
-        var starts = replicas.Prepend(primary).Select(member => FindEmptyStart(facts, member))
-            .OfType<LogEvent>().ToList();
+        if (FindEmptyStart(facts, primary) is not { } own)
+        {
+            return [];
+        }
+
+        var replicas = facts.Authors.Where(member => member != primary && facts.By(member, TimeSpan.MinValue, own.At)
+            .Any(found => found.Kind == LogEventKind.Following && ReplicationPeers.NamedThen(facts, found, primary)))
+            .ToList();
+        var starts = replicas.Select(member => FindEmptyStart(facts, member)).OfType<LogEvent>()
+            .Where(start => !HasKeptKeys(start)).Prepend(own).ToList();
         return replicas.Count > 0 && starts.Count == replicas.Count + 1 ? starts : [];
+
+        // It has copied the primary in time, or has taken over and was copied by it.
+        bool HasKeptKeys(LogEvent start) => start.At < own.At
+            ? facts.Next(start.Author, LogEventKind.Synchronized, start.At)?.At < own.At
+            : facts.Next(primary, LogEventKind.Synchronized, own.At)?.At < start.At;
     }
 
-    private static LogEvent? FindEmptyStart(LogFacts facts, int member) =>
-        facts.By(member).LastOf(DataLosses.IsChangeOfData) is { Kind: LogEventKind.Started } start
-        && facts.Next(member, LogEventKind.Identified, start.At)?.At <= start.At + Starting
-        && NewIdentities.FindOutside(facts).Exists(outside => outside.Member == member)
-        && RestartedPrimaries.HasLoadedNoKeys(facts, start) ? start : null;
+    // The start under the last id, unless a later one has loaded a backup.
+    private static LogEvent? FindEmptyStart(LogFacts facts, int member)
+    {
+        var id = facts.By(member).LastOf(found => found.Kind == LogEventKind.Identified)?.At;
+        var start = facts.By(member).LastOf(found => found.Kind == LogEventKind.Started);
+        return start is { } last && id >= last.At && id <= last.At + Starting
+            && RestartedPrimaries.HasLoadedNoKeys(facts, last) ? last : null;
+    }
 }

@@ -50,9 +50,13 @@ internal static class CopiedLogs
                .ThenByDescending(log => log.Lines).ToList()
            from earlier in logs.Index()
            from later in logs.Skip(earlier.Index + 1)
-           where later.Path != earlier.Item.Path
+           where later.Path != earlier.Item.Path || Overlap(earlier.Item, later)
            select new Pair(earlier.Item, later),
     ];
+
+    // Files of one path, such as "n1.log" and "n1.log.gz", are rotated parts if one follows the other.
+    private static bool Overlap(LogSource earlier, LogSource later) =>
+        earlier.HasTimes && later.HasTimes && (later.First < earlier.Last || later.First == earlier.First);
 
     // A quiet log has too few lines to tell, so all namesakes in two folders are judged together.
     private static bool AreCopies(List<Pair> pairs, ILookup<int, LogEvent> written)

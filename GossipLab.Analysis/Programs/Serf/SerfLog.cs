@@ -33,6 +33,7 @@ internal static class SerfLog
             OfJoin("Join failed: dial "),
             OfJoin("Error joining the cluster: dial "),
             OfAuthor("Intent queue depth (", LogEventKind.IntentsDropped),
+            OfAuthor("minority in name conflict resolution", LogEventKind.NameLost),
             OfAuthor("Join completed", LogEventKind.JoinSucceeded),
             OfAuthor("Serf agent starting", LogEventKind.Started),
             OfAuthor("requesting serf shutdown", LogEventKind.Stopped),

@@ -26,7 +26,7 @@ public sealed class FirstSecondsTests
 
     [Fact]
     public void A_node_that_starts_for_the_first_time_was_not_started_again() =>
-        Assert.Contains("have started, but have not joined", Of("redis-first-start-of-some-nodes").State?.Headline);
+        Assert.Contains("have started, but may not have joined", Of("redis-first-start-of-some-nodes").State?.Headline);
 
     [Fact]
     public void A_member_that_its_own_side_has_just_missed_is_named_beside_a_partition() =>

@@ -36,7 +36,7 @@ public sealed class HiddenOutageTests
         var diagnosis = Diagnose(Between(Wiped, "22:35:32", "23"));
 
         Assert.NotEqual(DiagnosisVerdict.Healthy, diagnosis.Verdict);
-        Assert.Contains("has started, but has not joined", diagnosis.State?.Text);
+        Assert.Contains("has started, but may not have joined", diagnosis.State?.Text);
     }
 
     [Theory]

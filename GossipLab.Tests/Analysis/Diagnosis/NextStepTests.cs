@@ -67,8 +67,8 @@ public sealed class NextStepTests
         Of("consul-two-servers-end-behind-a-cut").Notes, note => note.Contains("begin together"));
 
     [Fact]
-    public void A_conflict_of_names_does_not_hide_the_crash_before_it() => Assert.EndsWith(
-        "If it returned, a crash or a kill came first: no shutdown precedes its start at 12:09:28.",
+    public void A_conflict_of_names_does_not_hide_the_crash_before_it() => Assert.Contains(
+        "A crash or a kill came first: no shutdown precedes its start at 12:09:28.",
         Of("consul-new-address-twice").Incidents[^1].Title);
 
     [Fact]

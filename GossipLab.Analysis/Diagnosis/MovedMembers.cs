@@ -1,0 +1,153 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>The last start of a member, at another host than the one that it had before.</summary>
+/// <param name="Start">The line in which its process lists itself.</param>
+/// <param name="OldHost">The host at which it was listed before.</param>
+/// <param name="NewHost">The host that it announces now.</param>
+internal sealed record MemberMove(LogEvent Start, string OldHost, string NewHost)
+{
+    /// <summary>Index of the member.</summary>
+    public int Member => Start.Author;
+}
+
+/// <summary>
+/// Finds members of memberlist that start at a new address, as pods do. Others go on to use the old one until they
+/// accept the new one, so what they report meanwhile is not about the new process. Seen with Consul 1.7.3.
+/// </summary>
+internal static class MovedMembers
+{
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(1);
+
+    /// <summary>Returns the move of each member whose own log shows one.</summary>
+    /// <remarks>A second agent with the same name leaves the same lines, but nobody loses the first one.</remarks>
+    public static Dictionary<int, MemberMove> Find(LogFacts facts) => !facts.Log.Program.ReportsProbes ? []
+        : facts.Authors.Select(member => FindMove(facts, member)).OfType<MemberMove>().ToDictionary(one => one.Member);
+
+    /// <summary>Returns whether a line is about the address that its subject had before its move.</summary>
+    public static bool IsOfOldAddress(LogFacts facts, LogEvent found) => found.Address >= 0
+        && facts.MemberMoves.TryGetValue(found.Subject, out var move) && HostOf(facts, found) == move.OldHost;
+
+    /// <summary>Returns whether the last word of a log on a moved member is about its old address.</summary>
+    public static bool IsUnknownTo(LogFacts facts, int author, int member) =>
+        facts.By(author).LastOf(found => found.Subject == member && IsListing(found)) is not { } last
+        || IsOfOldAddress(facts, last);
+
+    /// <summary>Adds to a conflict that lasts that the refused process has given up, or may have ended.</summary>
+    public static LikelyCause WithFate(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.NameConflict, Members: [var member], Period.Until: null }
+            || !facts.MemberMoves.TryGetValue(member, out var move))
+        {
+            return cause;
+        }
+
+        var name = facts.NameOf(member);
+        if (facts.Log.Side.Of(LogEventKind.NameLost).FirstOf(one => one.Author == member && one.At >= move.Start.At)
+            is { } loss)
+        {
+            return cause with
+            {
+                Title = $"{cause.Title} It quit the gossip at {facts.TimeOf(loss.At)}, and does not try again.",
+                Advice = $"Restart {name} once the old address has been listed as failed or left for 30 s (LAN "
+                    + "default). Let it leave before a planned move.",
+                For = [.. cause.For, new("It has lost the vote on its name.", facts.LinesOf([loss]))],
+            };
+        }
+
+        var last = facts.Log.Members[member].Last.GetValueOrDefault();
+        return facts.End - last <= MaxSilence || facts.End - cause.To <= MaxSilence ? cause : cause with
+        {
+            Title = $"{cause.Title} Its log ends at {facts.TimeOf(last)}, so it may have ended since.",
+            Advice = $"First look whether the process of {name} runs, and start it if not. {cause.Advice}",
+        };
+    }
+
+    /// <summary>Returns one cause for the moved members that others seek only at their old addresses.</summary>
+    /// <remarks>A process without its data knows only its contacts, and a member joins only at its start.</remarks>
+    public static IEnumerable<LikelyCause> FindUnknown(LogFacts facts, List<LikelyCause> causes)
+    {
+        var lasting = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members).ToHashSet();
+        var moves = facts.MemberMoves.Values.OrderBy(move => move.Member)
+            .Where(move => !lasting.Contains(move.Member) && FindSeekers(facts, move).Count > 0).ToList();
+        if (moves.Count == 0)
+        {
+            yield break;
+        }
+
+        int[] members = [.. moves.Select(move => move.Member)];
+        var seekers = facts.NamesOf([.. moves.SelectMany(move => FindSeekers(facts, move)).Distinct().Order()]);
+        var from = moves.Min(move => move.Start.At);
+        var addresses = LogFacts.List(moves.ConvertAll(move => $"{facts.NameOf(move.Member)} at {move.NewHost}"));
+        var outages = facts.Outages.Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
+            .Where(outage => members.Contains(outage.Member) && outage.From >= from).ToList();
+        var what = moves.Count == 1 ? "a new address" : "new addresses";
+        var cause = new LikelyCause(FaultKind.OldAddresses, members)
+        {
+            Title = $"{facts.NamesOf(members)} started at {what}, and no known line shows that {seekers} heard of "
+                + "that. What is listed as failed there is the old address.",
+            Advice = $"Do not restart {facts.NameOf(members[0])} if it answers. Tell {seekers} to join "
+                + $"{moves[0].NewHost}. A member joins its contacts only at its start, and afterward tries only the "
+                + "addresses that it knows.",
+            IsStated = true,
+            From = from,
+            To = facts.End,
+            Period = new IncidentPeriod(from, Until: null),
+            For =
+            [
+                new($"Their own logs have {addresses}.", facts.LinesOf(moves.Select(one => one.Start))),
+                facts.Cite("The verdicts name the old addresses.", found => found.IsFailure && !found.IsSecondPool
+                    && members.Contains(found.Subject) && IsOfOldAddress(facts, found)),
+            ],
+            Against = [new("A cut of the network, or another end of the new process, can hide behind this.", [])],
+        };
+        yield return facts.Explain(new Explanation(cause, IsOfMove)) with { From = from };
+
+        bool IsOfMove(LogEvent found) => found.Author != found.Subject
+            && outages.Exists(outage => outage.Member == found.Subject && outage.Contains(found.At));
+    }
+
+    private static MemberMove? FindMove(LogFacts facts, int member)
+    {
+        var last = facts.By(member).LastOf(found => found.Subject == member && IsListing(found));
+        if (last is not { Kind: LogEventKind.Joined } start || facts.Log.Members[member].SecondLog?.Overlaps == true)
+        {
+            return null;
+        }
+
+        var host = HostOf(facts, start);
+        var old = facts.About(member, TimeSpan.MinValue, start.At + MaxDetection)
+            .LastOf(found => IsListing(found) && HostOf(facts, found) != host);
+        return old is { } gone && (gone.Kind != LogEventKind.Joined || gone.Author == member)
+            ? new MemberMove(start, HostOf(facts, gone), host) : null;
+    }
+
+    // The members that still run, list the old address as failed, and have had no contact with the new process.
+    private static List<int> FindSeekers(LogFacts facts, MemberMove move)
+    {
+        var member = move.Member;
+        var outage = facts.OutagesOf(member).LastOrDefault(one => !one.First.IsSecondPool);
+        if (outage is not { IsOpen: true } || facts.Log.IsFiltered
+            || OwnLines.FindFinalShutdown(facts, member) is not null
+            || facts.About(member, move.Start.At, facts.End).Any(IsAboutNewAddress))
+        {
+            return [];
+        }
+
+        var met = facts.By(member, move.Start.At, facts.End).Where(IsListing).Select(found => found.Subject);
+        return [.. outage.Listers.Except(met).Where(Seeks)];
+
+        bool IsAboutNewAddress(LogEvent found) => found.Kind == LogEventKind.AddressConflict
+            || (IsListing(found) && found.Kind != LogEventKind.Joined && HostOf(facts, found) == move.NewHost);
+
+        bool Seeks(int lister) => facts.Log.Members[lister].Last > move.Start.At + Settling
+            && facts.By(lister).LastOf(found => OwnLines.IsStartOrStop(found)
+                || (found.Subject == member && IsListing(found))) is { } last
+            && last.Subject == member && IsOfOldAddress(facts, last) && last.Kind != LogEventKind.Joined;
+    }
+
+    private static bool IsListing(LogEvent found) => found is { IsAnnouncement: true, IsSecondPool: false };
+
+    private static string HostOf(LogFacts facts, LogEvent found) => LogAddress.Host(facts.AddressOf(found));
+}

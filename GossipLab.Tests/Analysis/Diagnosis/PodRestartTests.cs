@@ -1,0 +1,162 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// Members that return as pods do: at a new address or at that of another, with their data or without, and with a log
+/// that begins at the start. Recorded from Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+public sealed class PodRestartTests
+{
+    // The clients found no server until one of them was told to join 10.61.0.21.
+    [Fact]
+    public void Clients_that_seek_wiped_servers_at_their_old_addresses_are_told_to_join()
+    {
+        var diagnosis = Of("consul-wiped-servers-move-away-from-their-clients");
+
+        var incident = Assert.Single(diagnosis.Incidents, one => one.Period.Status == IncidentStatus.Ongoing);
+        Assert.Equal(FaultKind.OldAddresses, incident.Kind);
+        Assert.Contains("Tell n4 and n5 to join 10.61.0.21.", incident.Advice);
+    }
+
+    // Nothing is blocked. The servers elect a leader 19 s after these logs end.
+    [Fact]
+    public void Timeouts_at_the_old_address_of_a_server_need_no_repair()
+    {
+        var text = Of("consul-servers-move-in-turn").State?.Text;
+
+        Assert.Contains("Raft still dials the old address of n1 and n2.", text);
+        Assert.DoesNotContain("repair", text);
+    }
+
+    // n3 and n2 were shut down with SIGTERM.
+    [Fact]
+    public void A_log_that_begins_at_the_new_address_shows_a_move_but_no_crash()
+    {
+        var diagnosis = Of("consul-servers-move-in-logs-since-each-start");
+
+        Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("n3 started at the new address 10.9.0.13"));
+        Assert.DoesNotContain(diagnosis.Causes, one => one.Title.Contains("crash or a kill came first"));
+        Assert.DoesNotContain("repair that first", diagnosis.State?.Text);
+    }
+
+    // n1 is killed, and the client n5 restarts at its address.
+    [Fact]
+    public void A_client_at_the_address_of_a_dead_server_has_never_been_a_server()
+    {
+        var diagnosis = Of("consul-client-gets-the-address-of-a-server");
+
+        Assert.Equal("n1 stopped.", Assert.Single(diagnosis.Incidents).Title);
+    }
+
+    // Raft still needs the vote of the old n3, so no leader is ever elected.
+    [Fact]
+    public void A_server_that_moves_without_its_data_needs_a_recovery_if_no_leader_follows()
+    {
+        var incident = Of("consul-two-servers-are-wiped-and-move").OngoingFirst[0];
+
+        Assert.NotEqual(IncidentStatus.Over, incident.Period.Status);
+        Assert.Contains("n3 came back without the state of Raft", incident.Title);
+        Assert.Contains("peers.json", incident.Advice);
+    }
+
+    // The machines of n2 and n3 are still off.
+    [Fact]
+    public void The_only_running_server_is_not_blamed_for_its_timeouts() => Assert.StartsWith(
+        "The logs of n2 and n3 end before that: look first whether they run.",
+        Of("consul-one-server-starts-after-a-power-failure").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void An_agent_that_has_lost_the_vote_on_its_name_needs_a_restart() => Assert.Contains(
+        Of("consul-moved-client-quits-the-gossip").Causes,
+        one => one.Title.Contains("It quit the gossip at 13:15:24") && one.Advice.StartsWith("Restart n5"));
+
+    // n2 is killed at 13:24:42, before the others have accepted its address.
+    [Fact]
+    public void A_refused_member_whose_log_ends_may_have_ended() => Assert.StartsWith(
+        "First look whether the process of n2 runs", Of("consul-moved-server-is-killed-again").OngoingFirst[0].Advice);
+
+    // n1 is killed, and n6, a replica of n3, restarts at its address. Nobody flags n1.
+    [Fact]
+    public void A_primary_whose_address_another_node_has_taken_is_down()
+    {
+        var diagnosis = CopiedAt("redis-replica-gets-the-address-of-a-primary", "13:21:34");
+
+        Assert.Contains("n1 is down", diagnosis.State?.Headline);
+        Assert.Contains("Do not fail over to n4", diagnosis.OngoingFirst[0].Advice);
+        Assert.Contains(diagnosis.Interruptions, one => one.IsOngoing && one.Text.Contains("the slots of n1"));
+    }
+
+    // After a forced failover to n4 and the start of n1, both have only the keys of n3.
+    [Fact]
+    public void A_copy_of_another_shard_is_a_loss_although_it_has_keys() => Assert.Contains(
+        "n4 dropped its keys at 13:21:19, and copied n6, a node of another shard",
+        Assert.Single(Of("redis-replica-gets-the-address-of-a-primary").DataWarnings));
+
+    // n2 restarts at the address of n1.
+    [Fact]
+    public void A_replica_that_follows_its_primary_to_a_used_address_keeps_that_primary()
+    {
+        var diagnosis = Of("redis-primary-gets-the-address-of-another");
+
+        var replica = diagnosis.State!.Roles.Single(one => diagnosis.Log.Members[one.Member].Name == "n5");
+        Assert.Equal("replica of n2", replica.Role);
+    }
+
+    // n4 and then its primary n1 return empty and join. Their old ids are flagged after that.
+    [Fact]
+    public void A_flag_on_an_old_id_is_none_on_the_node_that_has_joined_under_a_new_one()
+    {
+        var diagnosis = CopiedAt("valkey-shard-is-wiped-in-turn", "13:21:38");
+
+        Assert.Contains("are back under new ids", diagnosis.State?.Headline);
+        Assert.Contains("The old id of n1 is flagged as failed.", diagnosis.State?.Text);
+        Assert.StartsWith("No known replica of that primary has keys", diagnosis.OngoingFirst[0].Advice);
+    }
+
+    [Fact]
+    public void The_warning_about_a_wiped_shard_outlasts_the_new_assignment_of_its_slots() => Assert.Contains(
+        "only their old volumes or a backup have the keys",
+        Assert.Single(Of("valkey-shard-is-wiped-in-turn").DataWarnings));
+
+    [Fact]
+    public void Empty_nodes_beside_flagged_ids_without_a_replica_may_be_a_wiped_shard() => Assert.Contains(
+        "Data may have been lost at 13:12:23. That can be all keys of a shard.",
+        Of("redis-wiped-shard-in-logs-since-each-start").State?.Headline);
+
+    [Fact]
+    public void A_log_with_nothing_but_a_rejected_configuration_is_that_of_a_failed_start()
+    {
+        var diagnosis = Of("valkey-log-has-only-a-rejected-configuration");
+
+        Assert.Contains("The last start of n4 failed with an error.", diagnosis.State?.Text);
+        Assert.Contains("Correct the configuration with which n4 cannot start.", diagnosis.Causes[0].Advice);
+    }
+
+    // n1 waits at its shutdown until n5 has woken up and has all writes. That log is missing.
+    [Fact]
+    public void A_replica_whose_connection_outlasts_its_freeze_has_met_its_primary_again() =>
+        Assert.Empty(Of("redis-frozen-replica-catches-up-before-a-shutdown").DataWarnings);
+
+    // n2 was reached at 10.61.0.21 until all nodes moved.
+    [Fact]
+    public void An_address_that_a_node_has_left_again_was_no_wrong_one() => Assert.Equal(
+        FaultKind.OldAddresses, Assert.Single(Of("valkey-one-node-moves-and-then-all").Causes).Kind);
+
+    // As "gzip --keep" leaves them.
+    [Fact]
+    public void A_packed_copy_beside_a_log_is_no_further_member()
+    {
+        var reader = new ClusterLogReader();
+        var logs = LinesOf("sequences/redis-primary-gets-the-address-of-another").GroupBy(line => line.Author);
+        foreach (var (own, ending) in logs.SelectMany(own => new[] { (own, "log"), (own, "log.gz") }))
+        {
+            reader.BeginFile($"{own.Key}.{ending}");
+            reader.Append(string.Join('\n', own.Select(line => line.Text)));
+        }
+
+        Assert.Equal(["n1", "n2", "n3", "n4", "n5", "n6"],
+            reader.Finish().Members.Where(member => member.HasFile).Select(member => member.Name));
+    }
+}
