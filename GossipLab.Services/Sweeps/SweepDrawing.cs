@@ -25,7 +25,7 @@ internal sealed class SweepDrawing(
     private const int MaxRowLabels = 12;
 
     private readonly Layout _layout = isNarrow
-        ? new(Width: 360, High: 270, Margin: 62, MaxLabels: 5, WordsPerRow: 3)
+        ? new(Width: 360, High: 270, Margin: 62, MaxLabels: 6, WordsPerRow: 3)
         : new(Width: 800, High: 300, Margin: 76, MaxLabels: 12, WordsPerRow: 6);
 
     private readonly StringBuilder _text = new();

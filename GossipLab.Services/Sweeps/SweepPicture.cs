@@ -15,7 +15,7 @@ public sealed record SweepPicture(SweepPlan Plan, IReadOnlyList<Band?> Bands, IR
     /// The value that the analytical model predicts at each point; null if it makes no prediction. Empty for two
     /// parameters.
     /// </summary>
-    public IReadOnlyList<double?> Model { get; private init; } = [];
+    public IReadOnlyList<double?> Model { get; internal init; } = [];
 
     /// <summary>
     /// The largest relative deviation of the model from the measured median, and its point; null if they cannot be

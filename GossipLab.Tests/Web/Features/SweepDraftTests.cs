@@ -73,6 +73,15 @@ public sealed class SweepDraftTests
     }
 
     [Fact]
+    public void A_model_of_one_point_is_not_said_to_match_all()
+    {
+        var plan = SweepRig.FanOuts(16, 20, 1, 2);
+        var picture = new SweepPicture(plan, [Band.Of([7.0]), Band.Of([30.0])], new double[2]) { Model = [7.0, null] };
+
+        Assert.EndsWith("It covers 1 of 2 points, and matches the median there.", SweepHints.Of(picture, null)[^1]);
+    }
+
+    [Fact]
     public void A_saved_drawing_contains_its_title_and_legend()
     {
         var picture = SweepPicture.Of(SweepRig.Finish(new SweepLedger(SweepRig.FanOuts(16, 20, 1, 2))));

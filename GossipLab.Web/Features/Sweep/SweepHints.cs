@@ -24,8 +24,10 @@ internal static class SweepHints
 
         if (picture.ModelError is { } error)
         {
+            var modeled = picture.Model.Count(value => value is not null);
             hints.Add(error.Share < MinError
-                ? SweepText.ModelMeets : SweepText.ModelError(error.Share, name, axis.TextOf(error.Point)));
+                ? SweepText.ModelMeets(modeled, picture.Plan.Points)
+                : SweepText.ModelError(error.Share, name, axis.TextOf(error.Point)));
         }
 
         if (budget is { } limit && picture.Plan.Y is null && !axis.HasWords)

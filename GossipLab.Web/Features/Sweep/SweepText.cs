@@ -83,7 +83,11 @@ internal static class SweepText
         CultureInfo.InvariantCulture,
         $"The curve bends most at {parameter} = {value}{(falls ? ": higher values gain less." : ".")}");
 
-    public static string ModelMeets => "Model: the mean-field curve, without randomness. It matches every median.";
+    public static string ModelMeets(int modeled, int points) => modeled == points
+        ? "Model: the mean-field curve, without randomness. It matches every median."
+        : string.Create(CultureInfo.InvariantCulture,
+            $"Model: the mean-field curve, without randomness. It covers {modeled} of {points} points, ")
+            + "and matches the median there.";
 
     public static string ModelError(double share, string parameter, string value) => string.Create(
         CultureInfo.InvariantCulture, $"Model: the mean-field curve, without randomness. At {parameter} = {value}")
