@@ -16,11 +16,8 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 /// <param name="address">The address of the node that replied, because its own line may lack the host.</param>
 internal sealed class RedisNodeList(string address)
 {
-    private const int IdLetters = 40;
-
-    // The first letters of an id are enough to tell nodes apart, and short enough for a table.
-    private const int NameLetters = 8;
-    private const int Slots = 16_384;
+    private const int NameLetters = NodeLine.NameLetters;
+    private const int Slots = NodeLine.AllSlots;
 
     // Four of Garnet's default gossip intervals.
     private const long MaxGarnetSilenceMs = 20_000;
@@ -72,7 +69,7 @@ internal sealed class RedisNodeList(string address)
     /// <summary>Reads the lines of a reply.</summary>
     public PollAnswer Read(string lines)
     {
-        var nodes = lines.Split('\n').Select(Parse).OfType<NodeLine>().ToList();
+        var nodes = lines.Split('\n').Select(line => NodeLine.Parse(line, address)).OfType<NodeLine>().ToList();
         if (nodes.Find(node => node.IsSelf) is not { } self)
         {
             return PollAnswer.Failed("the program at this address is not Redis");
@@ -116,7 +113,7 @@ internal sealed class RedisNodeList(string address)
             Announced = self.Announced,
             NeverTakesOver = !self.IsPrimary && self.Flags.Contains("nofailover"),
             OwnShare = (double)self.Slots / Slots,
-            OwnSlots = BitsOf(self.Ranges),
+            OwnSlots = self.ToSlotBits(),
         };
     }
 
@@ -131,28 +128,6 @@ internal sealed class RedisNodeList(string address)
 
     private bool HasReplica(List<NodeLine> nodes, NodeLine self) => Fact("connected_slaves") != "0"
         && nodes.Exists(node => node.Primary == self.Id[..NameLetters] && StateOf(node.Flags) == MemberState.Alive);
-
-    // A slot that moves is in brackets, and counts where it is listed without them.
-    private static (int First, int Count) RangeOf(string range) => range.Trim().Split('-') switch
-    {
-        [var one] when ushort.TryParse(one, CultureInfo.InvariantCulture, out var slot) => (slot, 1),
-        [var first, var last] when ushort.TryParse(first, CultureInfo.InvariantCulture, out var from)
-            && ushort.TryParse(last, CultureInfo.InvariantCulture, out var to) =>
-            (from, Math.Clamp(to - from + 1, 0, Slots)),
-        _ => (0, 0),
-    };
-
-    private static BigInteger BitsOf(IEnumerable<string> ranges)
-    {
-        var bits = new byte[Slots / 8];
-        var slots = ranges.Select(RangeOf).SelectMany(range => Enumerable.Range(range.First, range.Count));
-        foreach (var slot in slots.Take(Slots).Where(slot => slot < Slots))
-        {
-            bits[slot / 8] |= (byte)(1 << (slot % 8));
-        }
-
-        return new BigInteger(bits, isUnsigned: true);
-    }
 
     private static string? DescribeMove(NodeLine self) => !self.HasOpenSlot ? null
         : "A primary is migrating or importing a slot. Unless a resharding runs, one was interrupted, "
@@ -356,36 +331,6 @@ internal sealed class RedisNodeList(string address)
         return node.Host.Length > 0 ? $"{role} on {node.Host}" : role;
     }
 
-    private NodeLine? Parse(string line)
-    {
-        if (line.Split(' ') is not [{ Length: IdLetters } id, var place, var flagList, var primary, var ping, var pong,
-            var epoch, var link, .. var slots] || !id.All(char.IsAsciiHexDigitLower))
-        {
-            return null;
-        }
-
-        var flags = flagList.Split(',');
-        if (flags.Contains("handshake"))
-        {
-            return null; // The node is not a member yet.
-        }
-
-        var announced = PollText.WithBrackets(place.Split('@')[0]);
-        var where = flags.Contains("myself") ? address : announced;
-        return new NodeLine(id, AddressBook.IsAddress(where) ? where : ":0", flags, PollText.Clean(link.Trim()))
-            {
-                Announced = IPEndPoint.TryParse(announced, out var endpoint) ? endpoint : null,
-                Host = PollText.Clean(place.Split(',').ElementAtOrDefault(1) ?? ""),
-                Primary = PollText.Clean(primary[..Math.Min(primary.Length, NameLetters)]),
-                Epoch = PollText.Clean(epoch),
-                Ping = long.TryParse(ping, CultureInfo.InvariantCulture, out var sent) ? sent : 0,
-                Pong = long.TryParse(pong, CultureInfo.InvariantCulture, out var at) ? at : 0,
-                Slots = slots.Take(Slots).Sum(range => RangeOf(range).Count),
-                Ranges = slots,
-                HasOpenSlot = Array.Exists(slots, slot => slot.StartsWith('[')),
-            };
-    }
-
     private string? Fact(string name) => new RedisFacts(Facts).Find(name);
 
     private PolledMember MemberOf(NodeLine node, bool isGarnet)
@@ -467,32 +412,5 @@ internal sealed class RedisNodeList(string address)
         var age = silenceMs is { } ms ? $", last pong {Math.Max(0, ms) / 1000.0:0.0} s ago" : "";
         var votes = Votes.TryGetValue(node.Id, out var count) ? $", failure reports: {PollText.Clean(count)}" : "";
         return $"{flag}, link {node.Link}{age}{votes}";
-    }
-
-    private sealed record NodeLine(string Id, string Address, string[] Flags, string Link)
-    {
-        public required string Host { get; init; }
-
-        public required IPEndPoint? Announced { get; init; }
-
-        public bool IsOnLoopback => Announced is { } endpoint && IPAddress.IsLoopback(endpoint.Address);
-
-        public required string Primary { get; init; }
-
-        public required string Epoch { get; init; }
-
-        public long Ping { get; init; }
-
-        public long Pong { get; init; }
-
-        public int Slots { get; init; }
-
-        public required string[] Ranges { get; init; }
-
-        public bool HasOpenSlot { get; init; }
-
-        public bool IsSelf => Flags.Contains("myself");
-
-        public bool IsPrimary => Flags.Contains("master");
     }
 }
