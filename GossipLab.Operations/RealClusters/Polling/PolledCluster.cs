@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Clusters;
 using GossipLab.Operations.RealClusters.Nodes;
@@ -231,10 +232,11 @@ internal sealed class PolledCluster
         return IsRunning(member) ? _rows.FindIndex(row => row.Vacancy == Vacancy.IfFull) : -1;
     }
 
-    // A member keeps its address while it answers there. Another member's list may contain an older one.
+    // A member keeps its address while it answers there. Another member's list may contain an older one, or none.
     private static bool HasMoved(Row row, PolledMember member) => member.State == Core.Protocol.MemberState.Alive
-        && member.Address != row.Member.Address && !row.IsFixed
-        && (row.Problem is not null || member.Incarnation > row.Member.Incarnation);
+        && member.Address != row.Member.Address && !row.IsFixed && AddressBook.IsAddress(member.Address)
+        && (row.Problem is not null || member.Incarnation > row.Member.Incarnation
+            || !AddressBook.IsAddress(row.Member.Address));
 
     private sealed class Row(PolledMember member)
     {

@@ -16,8 +16,8 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 /// <param name="address">The address of the node that replied, because its own line may lack the host.</param>
 internal sealed class RedisNodeList(string address)
 {
-    private const int NameLetters = NodeLine.NameLetters;
-    private const int Slots = NodeLine.AllSlots;
+    private const int NameLetters = RedisNodeLine.NameLetters;
+    private const int Slots = RedisNodeLine.AllSlots;
 
     // Four of Garnet's default gossip intervals.
     private const long MaxGarnetSilenceMs = 20_000;
@@ -69,7 +69,8 @@ internal sealed class RedisNodeList(string address)
     /// <summary>Reads the lines of a reply.</summary>
     public PollAnswer Read(string lines)
     {
-        var nodes = lines.Split('\n').Select(line => NodeLine.Parse(line, address)).OfType<NodeLine>().ToList();
+        var nodes = lines.Split('\n').Select(line => RedisNodeLine.Parse(line, address))
+            .OfType<RedisNodeLine>().ToList();
         if (nodes.Find(node => node.IsSelf) is not { } self)
         {
             return PollAnswer.Failed("the program at this address is not Redis");
@@ -101,7 +102,7 @@ internal sealed class RedisNodeList(string address)
             IsLinkDown = IsLinkDown(self),
             Doubt = writeDoubt ?? DescribeUnanswered(self, unanswered) ?? DescribeRedirects(nodes, self)
                 ?? DescribeLoopback(nodes, self) ?? DescribeMove(self) ?? DescribeLostReplica(nodes, self)
-                ?? DescribeLag(self),
+                ?? DescribeLag(self) ?? DescribeLostAddress(nodes, self),
             NeedsSecondAnswer = self.Slots > 0 && Trend.NeedsSecondAnswer,
             Unchecked = self.Slots > 0 && !isGarnet ? DescribeUnchecked(self) : [],
             DoubtedMember = unanswered?.Id[..NameLetters],
@@ -118,7 +119,7 @@ internal sealed class RedisNodeList(string address)
     }
 
     // With the type "unknown-endpoint", clients keep the host that they have asked.
-    private string? ClientAddressOf(NodeLine self) => (EndpointType, self) switch
+    private string? ClientAddressOf(RedisNodeLine self) => (EndpointType, self) switch
     {
         ("", { Host: not "" }) when HidesSettings => null,
         ("" or "ip", { Announced: { } endpoint }) => $"{endpoint}",
@@ -126,16 +127,16 @@ internal sealed class RedisNodeList(string address)
         _ => null,
     };
 
-    private bool HasReplica(List<NodeLine> nodes, NodeLine self) => Fact("connected_slaves") != "0"
+    private bool HasReplica(List<RedisNodeLine> nodes, RedisNodeLine self) => Fact("connected_slaves") != "0"
         && nodes.Exists(node => node.Primary == self.Id[..NameLetters] && StateOf(node.Flags) == MemberState.Alive);
 
-    private static string? DescribeMove(NodeLine self) => !self.HasOpenSlot ? null
+    private static string? DescribeMove(RedisNodeLine self) => !self.HasOpenSlot ? null
         : "A primary is migrating or importing a slot. Unless a resharding runs, one was interrupted, "
             + "and requests to that slot can fail: see redis-cli --cluster check.";
 
     // A replica that was reset or wiped returns as a primary without slots. So does a primary that has ended just
     // after a failover, until it is flagged.
-    private static string? DescribeLostReplica(List<NodeLine> nodes, NodeLine self)
+    private static string? DescribeLostReplica(List<RedisNodeLine> nodes, RedisNodeLine self)
     {
         var name = self.Id[..NameLetters];
         var replicas = nodes.FindAll(node => !node.IsPrimary);
@@ -147,15 +148,22 @@ internal sealed class RedisNodeList(string address)
                 + "needs CLUSTER MEET.";
     }
 
+    // A node no longer pings such a one, so it never flags it. A primary with slots is an outage.
+    private static string? DescribeLostAddress(List<RedisNodeLine> nodes, RedisNodeLine self) =>
+        nodes.Find(node => node.Slots == 0 && node.Flags.Contains("noaddr") && !node.Flags.Contains("fail")) is { } lost
+            ? $"{self.Id[..NameLetters]} has lost the address of {lost.Id[..NameLetters]} (noaddr). If that node "
+                + "runs, give its address to CLUSTER MEET there. If it is gone, run CLUSTER FORGET."
+            : null;
+
     // Redirects and CLUSTER SLOTS then have "?" as the host.
-    private string? DescribeRedirects(List<NodeLine> nodes, NodeLine self) =>
+    private string? DescribeRedirects(List<RedisNodeLine> nodes, RedisNodeLine self) =>
         EndpointType == "hostname" && nodes.Find(node => node is { Slots: > 0, Host: "" }) is { } nameless
             ? $"{self.Id[..NameLetters]} sends clients to the host \"?\": its cluster-preferred-endpoint-type is "
                 + $"hostname, but {nameless.Id[..NameLetters]} has no cluster-announce-hostname."
             : null;
 
     // Redis 8.8.0 and Valkey 9.1.0 take over such an address from another node, and keep it after a restart.
-    private string? DescribeLoopback(List<NodeLine> nodes, NodeLine self) =>
+    private string? DescribeLoopback(List<RedisNodeLine> nodes, RedisNodeLine self) =>
         self.IsOnLoopback && EndpointType is "" or "ip" && nodes.Count > 1
         && nodes.TrueForAll(one => one.IsSelf || one is { Announced: not null, IsOnLoopback: false })
             ? $"{self.Id[..NameLetters]} gives clients a loopback address as its own. Check its "
@@ -163,7 +171,7 @@ internal sealed class RedisNodeList(string address)
             : null;
 
     // The link counts as up until repl-timeout. Each replica has a line such as "slave0:ip=…,state=online,…,lag=30".
-    private string? DescribeLag(NodeLine self)
+    private string? DescribeLag(RedisNodeLine self)
     {
         var name = self.Id[..NameLetters];
 
@@ -192,11 +200,11 @@ internal sealed class RedisNodeList(string address)
                 + $"{RedisTrend.MaxLagSeconds} s, so a failover can fail or lose writes.";
     }
 
-    private bool IsLinkDown(NodeLine node) =>
+    private bool IsLinkDown(RedisNodeLine node) =>
         node is { IsSelf: true, IsPrimary: false } && Fact("master_link_status") == "down";
 
     // Whether it then refuses writes depends on its settings.
-    private string? DescribeFailedSave(NodeLine self)
+    private string? DescribeFailedSave(RedisNodeLine self)
     {
         if (Fact("rdb_last_bgsave_status") != "err" && Fact("aof_last_write_status") != "err")
         {
@@ -216,7 +224,7 @@ internal sealed class RedisNodeList(string address)
     }
 
     // The other nodes do not notice it, and the state of the cluster stays "ok".
-    private string? DescribeRefusedWrites(NodeLine self)
+    private string? DescribeRefusedWrites(RedisNodeLine self)
     {
         var name = self.Id[..NameLetters];
         return self.Slots switch
@@ -243,7 +251,7 @@ internal sealed class RedisNodeList(string address)
         && Number("paused_timeout_milliseconds") > PollConnection.HoldTime.TotalMilliseconds);
 
     // Redis 8.8.0 can fail to evict its last keys. It reports the same time while a long eviction accepts writes.
-    private string? DescribeFullMemory(NodeLine self)
+    private string? DescribeFullMemory(RedisNodeLine self)
     {
         var name = self.Id[..NameLetters];
         return self.Slots switch
@@ -257,7 +265,7 @@ internal sealed class RedisNodeList(string address)
         };
     }
 
-    private List<string> DescribeUnchecked(NodeLine self)
+    private List<string> DescribeUnchecked(RedisNodeLine self)
     {
         var limits = new List<string>();
         if (Fact("maxmemory") is null)
@@ -306,10 +314,11 @@ internal sealed class RedisNodeList(string address)
     };
 
     // A node whose own pings arrive is never flagged, also if no connection to it can be made.
-    private NodeLine? FindUnanswered(List<NodeLine> nodes) => nodes.Find(node => node.Address != ":0"
+    private RedisNodeLine? FindUnanswered(List<RedisNodeLine> nodes) => nodes.Find(node => node.Address != ":0"
         && StateOf(node.Flags) == MemberState.Alive && node.Ping is > 0 and < MinTicks && Now - node.Ping > MaxPingMs);
 
-    private static string? DescribeUnanswered(NodeLine self, NodeLine? unanswered) => unanswered is null ? null
+    private static string? DescribeUnanswered(RedisNodeLine self, RedisNodeLine? unanswered) =>
+        unanswered is null ? null
         : $"{self.Id[..NameLetters]} gets no answer from {unanswered.Id[..NameLetters]} on the cluster bus, but has "
             + $"not flagged it. The fault can be at either end: check the firewalls of {self.Address} and of "
             + $"{unanswered.Address} for the bus port, by default 10000 higher, and that the latter address is right. "
@@ -317,7 +326,7 @@ internal sealed class RedisNodeList(string address)
 
     private long Number(string name) => new RedisFacts(Facts).Number(name);
 
-    private string RoleOf(NodeLine node)
+    private string RoleOf(RedisNodeLine node)
     {
         var role = node switch
         {
@@ -333,7 +342,7 @@ internal sealed class RedisNodeList(string address)
 
     private string? Fact(string name) => new RedisFacts(Facts).Find(name);
 
-    private PolledMember MemberOf(NodeLine node, bool isGarnet)
+    private PolledMember MemberOf(RedisNodeLine node, bool isGarnet)
     {
         var pongMs = node.Pong > MinTicks
             ? (node.Pong - DateTime.UnixEpoch.Ticks) / TimeSpan.TicksPerMillisecond : node.Pong;
@@ -352,7 +361,7 @@ internal sealed class RedisNodeList(string address)
     }
 
     // CLUSTER NODES alone shows the lasting causes of CLUSTERDOWN. Garnet reports "ok" in any case.
-    private string? OutageOf(List<NodeLine> nodes, NodeLine self)
+    private string? OutageOf(List<RedisNodeLine> nodes, RedisNodeLine self)
     {
         var name = self.Id[..NameLetters];
         var flagged = nodes.Where(node => node.Flags.Contains("fail")).Sum(node => (long)node.Slots);
@@ -368,7 +377,7 @@ internal sealed class RedisNodeList(string address)
         return FindCauseOfOutage(nodes) is { } cause ? $"{name} cannot serve all requests: {cause}." : null;
     }
 
-    private string? FindCauseOfOutage(List<NodeLine> nodes)
+    private string? FindCauseOfOutage(List<RedisNodeLine> nodes)
     {
         var primaries = nodes.FindAll(node => node.Slots > 0);
         var unflagged = primaries.FindAll(node => !node.Flags.Contains("fail"));
@@ -401,7 +410,7 @@ internal sealed class RedisNodeList(string address)
         return flags.Contains("fail?") ? MemberState.Suspect : MemberState.Alive;
     }
 
-    private string NoteOf(NodeLine node, long? silenceMs)
+    private string NoteOf(RedisNodeLine node, long? silenceMs)
     {
         var flag = StateOf(node.Flags) switch
         {

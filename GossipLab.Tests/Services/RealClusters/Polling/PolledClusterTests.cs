@@ -31,6 +31,17 @@ public sealed class PolledClusterTests
     }
 
     [Fact]
+    public void A_member_without_an_address_gets_that_of_any_other_list()
+    {
+        var cluster = new PolledCluster();
+        cluster.Add([new("n0", ":0", MemberState.Alive, 0)]);
+
+        cluster.Add([new("n0", "10.0.0.1:6379", MemberState.Alive, 0)]);
+
+        Assert.Equal("10.0.0.1:6379", cluster.Member(0).Address);
+    }
+
+    [Fact]
     public void Beliefs_of_members_that_did_not_answer_are_unknown()
     {
         var changes = Answer(0, [Alive("n0"), Alive("n1"), Alive("n2")], At(1));

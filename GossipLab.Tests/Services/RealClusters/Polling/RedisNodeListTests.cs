@@ -112,6 +112,14 @@ public sealed class RedisNodeListTests
     public void A_node_that_cannot_serve_all_slots_reports_an_outage(string flags, string facts, string? cause) =>
         Assert.Equal(cause, ReadTwo($"{flags} - 0 0 2 connected", facts).Outage?.Split(": ")[1]);
 
+    // Two replicas of Redis 8.8.0 that restart at each other's address stay so.
+    [Fact]
+    public void A_node_that_has_lost_the_address_of_a_replica_is_doubted() => Assert.StartsWith(
+        "11111111 has lost the address of 22222222 (noaddr).",
+        new RedisNodeList("10.0.0.1:6379").Read(
+            $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383\n"
+            + $"{new string('2', 40)} :0@0 slave,noaddr {new string('1', 40)} 0 0 1 disconnected\n").Doubt);
+
     // Redis 8.8.0 with cluster-require-full-coverage no: a restarted primary served while the others still flagged it.
     [Fact]
     public void Without_full_coverage_a_flag_does_not_prove_that_requests_fail() => Assert.EndsWith(

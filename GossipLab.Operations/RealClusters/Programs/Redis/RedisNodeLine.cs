@@ -11,7 +11,7 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 /// <param name="Address">Its host and port; ":0" if the line has none.</param>
 /// <param name="Flags">Its flags, such as "master" and "fail".</param>
 /// <param name="Link">The state of the connection to it.</param>
-internal sealed record NodeLine(string Id, string Address, string[] Flags, string Link)
+internal sealed record RedisNodeLine(string Id, string Address, string[] Flags, string Link)
 {
     /// <summary>The number of slots of a cluster.</summary>
     public const int AllSlots = 16_384;
@@ -48,7 +48,7 @@ internal sealed record NodeLine(string Id, string Address, string[] Flags, strin
     /// <summary>Reads a line; returns null if it is not that of a member.</summary>
     /// <param name="line">The line.</param>
     /// <param name="address">The address of the node that replied.</param>
-    public static NodeLine? Parse(string line, string address)
+    public static RedisNodeLine? Parse(string line, string address)
     {
         if (line.Split(' ') is not [{ Length: IdLetters } id, var place, var flagList, var primary, var ping, var pong,
             var epoch, var link, .. var slots] || !id.All(char.IsAsciiHexDigitLower))
@@ -64,7 +64,7 @@ internal sealed record NodeLine(string Id, string Address, string[] Flags, strin
 
         var announced = PollText.WithBrackets(place.Split('@')[0]);
         var where = flags.Contains("myself") ? address : announced;
-        return new NodeLine(id, AddressBook.IsAddress(where) ? where : ":0", flags, PollText.Clean(link.Trim()))
+        return new RedisNodeLine(id, AddressBook.IsAddress(where) ? where : ":0", flags, PollText.Clean(link.Trim()))
             {
                 Announced = IPEndPoint.TryParse(announced, out var endpoint) ? endpoint : null,
                 Host = PollText.Clean(place.Split(',').ElementAtOrDefault(1) ?? ""),
