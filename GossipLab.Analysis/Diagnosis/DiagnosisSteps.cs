@@ -178,6 +178,7 @@ internal static class DiagnosisSteps
         causes.AddRange(FindLocalFaults(facts));
         causes.AddRange(ShardDowntimes.FindIncidents(facts, causes));
         causes.AddRange(TakenAddress.FindIncidents(facts));
+        causes.AddRange(UnreachedPrimaries.Find(facts, causes));
     }
 
     // These causes follow from the state at the end, and change it. Returns that state.

@@ -7,6 +7,7 @@ internal static class EndRemarks
         "They were missed only when the majority was lost, and may have failed at different times.";
 
     // A replica tries its primary every second.
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(1.5);
 
     /// <summary>Returns a probe that the port of a member accepted after its last refusal; null without one.</summary>
@@ -163,7 +164,9 @@ internal static class EndRemarks
         return near.FindAll(found => found.Kind == LogEventKind.Promoted) is [{ IsForced: false } won]
             && near.TrueForAll(found => !found.IsFailure || found.Subject == outage.Member)
             && facts.By(won.Author, TimeSpan.MinValue, verdict.At).LastOf(IsOfLink)?.Kind
-                is LogEventKind.Synchronized;
+                is LogEventKind.Synchronized
+            && !facts.By(won.Author, verdict.At - MaxDetection, verdict.At)
+                .Any(found => found.Kind == LogEventKind.PrimaryLost);
 
         static bool IsOfLink(LogEvent found) => found.Kind is LogEventKind.Synchronized or LogEventKind.Following
             or LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused or LogEventKind.Started;

@@ -14,6 +14,9 @@ internal static class FailedSynchronizations
     private const string BusyAdvice = "Its primary answers BUSY, also to clients: a script blocks it. Run SCRIPT KILL "
         + "or FUNCTION KILL there.";
 
+    private const string ProtectedAdvice = "Its primary answers DENIED: it is in protected mode, and refuses all "
+        + "clients of other machines too. Set a password there, or turn protected-mode off from its own machine.";
+
     // After a failover, a primary can put off its replicas for some seconds.
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);
 
@@ -66,7 +69,8 @@ internal static class FailedSynchronizations
             || (replies[0].Kind == LogEventKind.PrimaryBusy && replies[^2].Kind == LogEventKind.PrimaryBusy
                 && causes.Exists(one => one.Kind == FaultKind.SlowScript && one.From <= from))
             || SlowLoads.IsAnyAt(facts, from + (to - from) / 2)
-            || facts.OutagesOf(member).Any(outage => outage.From <= to && outage.End >= from)
+            || facts.OutagesOf(member).Any(outage => outage.From <= to && outage.End >= from
+                && (outage.IsOpen || to - outage.End < MinDuration))
             || causes.Exists(one => one.Kind == FaultKind.ReplicaBufferFull && one.From <= to && one.To >= from);
     }
 
@@ -80,7 +84,12 @@ internal static class FailedSynchronizations
         {
             Title = result is null ? $"{facts.NameOf(member)} does not complete its synchronization. {attempts}."
                 : $"{facts.NameOf(member)} could not complete its synchronization. {attempts}.",
-            Advice = replies[0].Kind == LogEventKind.PrimaryBusy ? BusyAdvice : Advice,
+            Advice = replies[0].Kind switch
+            {
+                LogEventKind.PrimaryBusy => BusyAdvice,
+                LogEventKind.PrimaryProtected => ProtectedAdvice,
+                _ => Advice,
+            },
             IsStated = true,
             From = replies[0].At,
             To = last,

@@ -458,4 +458,7 @@ public enum LogEventKind
 
     /// <summary>The author ends its gossip for good, because most members know its name at another address.</summary>
     NameLost,
+
+    /// <summary>The primary of the author answers that it accepts only connections from its own machine.</summary>
+    PrimaryProtected,
 }

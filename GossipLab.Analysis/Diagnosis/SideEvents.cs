@@ -27,7 +27,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.ReplicasCompared, LogEventKind.SnapshotInstalled, LogEventKind.ReplicaAssigned,
         LogEventKind.ReplicaMayBeAhead, LogEventKind.CopyDelayed, LogEventKind.CopySent, LogEventKind.FollowerEmpty,
         LogEventKind.HandedOver, LogEventKind.Pruned, LogEventKind.ReplicasAwaited, LogEventKind.SlotClaimed,
-        LogEventKind.BindFailed, LogEventKind.NameLost,
+        LogEventKind.BindFailed, LogEventKind.NameLost, LogEventKind.PrimaryProtected,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =
@@ -45,7 +45,8 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
             ServerSearches = KnownServers.FindSearches(log.Events),
             FailedRequests = Array.FindAll(side, found => FailedRequests.IsSign(found.Kind)),
             Registrations = OfAny(LogEventKind.NameTaken, LogEventKind.Registered),
-            PrimaryReplies = OfAny(LogEventKind.PrimaryReplied, LogEventKind.PrimaryBusy),
+            PrimaryReplies =
+                OfAny(LogEventKind.PrimaryReplied, LogEventKind.PrimaryBusy, LogEventKind.PrimaryProtected),
             Saves = OfAny(LogEventKind.SaveFailed, LogEventKind.Saved),
             DiskLoads = OfAny(LogEventKind.SnapshotLoaded, LogEventKind.AppendFileLoaded),
             VoteChanges = OfAny(LogEventKind.NonVoterAdded, LogEventKind.VoterAdded, LogEventKind.PeerRemoved),

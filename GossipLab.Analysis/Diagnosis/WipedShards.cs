@@ -6,6 +6,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class WipedShards
 {
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns a warning for each such shard, and one for nodes whose former roles no line tells.</summary>
@@ -30,7 +31,7 @@ internal static class WipedShards
                 .Select(outage => outage.Member).Distinct().Order(),
         ];
         if (starts.Count == 0 || ids.Length < 2 || facts.Authors.Any(member => HasLostPrimary(facts, member))
-            || !facts.Authors.Any(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)))
+            || !facts.Authors.Any(member => RefusesSinceFlag(facts, member, ids)))
         {
             yield break;
         }
@@ -43,6 +44,11 @@ internal static class WipedShards
             Extent = LossExtent.PerhapsAll,
         };
     }
+
+    private static bool RefusesSinceFlag(LogFacts facts, int member, int[] ids) =>
+        MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)
+        && facts.By(member).LastOf(MajorityLosses.IsRefusal) is { } refusal
+        && facts.By(member, refusal.At - Moment, refusal.At).Any(one => one.IsFailure && ids.Contains(one.Subject));
 
     private static bool HasLostPrimary(LogFacts facts, int member) => facts.By(member).LastOf(found => found.Kind
         is LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable

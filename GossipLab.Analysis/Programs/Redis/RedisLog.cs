@@ -192,6 +192,8 @@ internal static class RedisLog
             OfAuthor("aborted replication with an error: NOAUTH", LogEventKind.ReplicationRefused),
             OfAuthor(" replied to PING, replication can", LogEventKind.PrimaryReplied),
             .. Primary.Select(word => OfAuthor($"Error reply to PING from {word}: '-BUSY", LogEventKind.PrimaryBusy)),
+            .. Primary.Select(word =>
+                OfAuthor($"Error reply to PING from {word}: '-DENIED", LogEventKind.PrimaryProtected)),
             OfAuthor("Error reply to PING from ", LogEventKind.PrimaryReplied),
             OfAuthor("for SYNC: Connection refused", LogEventKind.PrimaryRefused),
             OfAuthor("for SYNC: No route to host", LogEventKind.PrimaryUnreachable),

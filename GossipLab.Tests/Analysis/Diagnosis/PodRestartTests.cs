@@ -144,6 +144,37 @@ public sealed class PodRestartTests
     public void An_address_that_a_node_has_left_again_was_no_wrong_one() => Assert.Equal(
         FaultKind.OldAddresses, Assert.Single(Of("valkey-one-node-moves-and-then-all").Causes).Kind);
 
+    // n2 restarts at a new address, and announces the old one until 13:44:59.
+    [Fact]
+    public void A_primary_that_its_replica_does_not_reach_after_a_restart_is_an_incident_without_any_flag()
+    {
+        var incident = CopiedAt("redis-moved-primary-announces-its-old-address", "13:44:54").OngoingFirst[0];
+
+        Assert.Equal(IncidentStatus.Ongoing, incident.Period.Status);
+        Assert.StartsWith("n5 could not connect to its primary n2 at 10.0.0.12:6379", incident.Title);
+    }
+
+    // n3 listens only on loopback for 25 s.
+    [Fact]
+    public void A_primary_that_ran_unreached_between_two_planned_restarts_was_not_healthy() => Assert.Equal(
+        FaultKind.ReplicationBroken, Assert.Single(Of("redis-primary-binds-to-loopback-for-a-while").Causes).Kind);
+
+    // n4 is flagged until its first attempt to follow n1.
+    [Fact]
+    public void A_primary_in_protected_mode_is_named_by_a_replica_that_has_just_returned() => Assert.Contains(
+        "it is in protected mode", Of("redis-successor-is-in-protected-mode").OngoingFirst[0].Advice);
+
+    // The three replicas are wiped. Commands are refused only once n1 is killed.
+    [Fact]
+    public void Empty_nodes_are_no_wiped_shard_if_another_node_has_caused_the_outage() =>
+        Assert.Empty(Of("redis-replicas-are-wiped-before-a-kill").DataWarnings);
+
+    // n2 restarts without cluster mode, and its replica copies it before it takes over.
+    [Fact]
+    public void A_replica_that_has_connected_again_had_lost_its_connection() => Assert.DoesNotContain(
+        Of("valkey-replica-copies-a-primary-without-cluster-mode").Causes,
+        one => one.Title.Contains("had lost no connection"));
+
     // As "gzip --keep" leaves them.
     [Fact]
     public void A_packed_copy_beside_a_log_is_no_further_member()
