@@ -100,6 +100,7 @@ internal static class DiagnosisSteps
         dated = RaftServers.WithLostVote(facts, Reservations.WithKeptId(facts, dated), state);
         dated = Reservations.WithKeptSetting(facts, dated);
         dated = NewAddresses.AfterCut(facts, RenamedAgents.WithAdvice(facts, dated));
+        dated = KeyMismatches.WithIgnoredKey(facts, MovedMembers.AfterCut(facts, dated));
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         dated = PartitionSides.WithInnerCut(facts, StaleReplicas.WithRescue(facts, dated, state));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
@@ -169,7 +170,7 @@ internal static class DiagnosisSteps
         causes.AddRange(UnreachedVoters.FindStopped(facts, causes));
         causes.AddRange(ReservedNames.Find(facts));
         causes.AddRange(OrphanedClients.Find(facts));
-        causes.AddRange([.. MovedMembers.FindUnknown(facts, causes)]);
+        causes.AddRange(MovedMembers.FindUnknown(facts, causes));
         causes.AddRange(UnassignedSlots.Find(facts));
         causes.AddRange(FullReplicaBuffers.Find(facts));
         causes.AddRange(FailedSynchronizations.Find(facts, causes));

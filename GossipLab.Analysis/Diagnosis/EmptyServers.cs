@@ -36,8 +36,7 @@ internal static class EmptyServers
         var names = facts.NamesOf([.. starts.Select(start => start.Author).Distinct().Order()]);
         var title = $"{cause.Title} {names} came back without the state of Raft, as after the loss of the data "
             + "directory. A server whose file node-id is gone too has a new node ID, unless that is configured.";
-        if (!facts.Vacancies.Exists(vacancy => vacancy.Election is null
-            && (vacancy.SilentSince ?? vacancy.From) <= starts[^1].At + Replacing))
+        if (!LacksLeaderSince(facts, starts[^1]))
         {
             var advice = cause.Advice is StoppedProcesses.ShutdownAdvice ? RestartAdvice : cause.Advice;
             return cause with { Title = title, Advice = advice };
@@ -107,6 +106,22 @@ internal static class EmptyServers
             + $"{facts.NameOf(away)} was away, and the other server had no entries of Raft. Writes that had not "
             + $"reached {winner} are then gone. Copy the data folder of {facts.NameOf(away)} before it runs again: it "
             + "then drops them.") { HasRescue = true }).TakeLast(1);
+
+    // Without the log of the last leader, only the servers that miss one show it.
+    private static bool LacksLeaderSince(LogFacts facts, LogEvent start)
+    {
+        if (facts.Vacancies.Exists(vacancy => vacancy.Election is null
+            && (vacancy.SilentSince ?? vacancy.From) <= start.At + Replacing))
+        {
+            return true;
+        }
+
+        var later = facts.Log.Elections.Where(found => found.At > start.At).ToList();
+        var missing = later.Where(found => found.Kind == LogEventKind.LeaderMissing
+            && found.At > start.At + Replacing && facts.End - found.At <= Replacing).Select(found => found.Author);
+        return !later.Exists(found => found.IsElection) && facts.Servers.Count >= RaftServers.UsualMinimum
+            && !facts.Servers.Except(missing).Any();
+    }
 
     private static bool IsAdded(LogFacts facts, LogEvent start) => facts.Log.Side.Of(LogEventKind.NonVoterAdded)
         .Any(found => found.Subject == start.Author && found.At >= start.At);

@@ -31,7 +31,7 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
             && found.Author != found.Subject && OwnSideReturns.IsBack(facts, member, found.At)
             && !(lines[0].Kind == LogEventKind.SameId && LacksServer(facts, member, found.At))
             && ((isMutual && found.Author == member) || (found.Subject == member && !IsOfNewcomer(found))));
-        var accepted = join?.At ?? FindCorrection(facts, member, lines);
+        var accepted = join?.At ?? FindCorrection(facts, member, lines) ?? FindReturnToOldAddress(facts, lines[^1]);
         var restart = facts.Next(member, LogEventKind.Started, lines[^1].At)?.At;
         var isKeptOut = restart is { } at && (accepted is null || facts.By(member, at, accepted.Value - Start)
             .Any(found => found.IsJoin));
@@ -50,6 +50,17 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
         return facts.Log.Updates.Where(found => found.Subject == member && found.Author != member)
             .Concat(facts.Log.Side.Of(LogEventKind.Registered).Where(found => found.Author == member))
             .Where(found => found.At > last + Start).Min(found => (TimeSpan?)found.At);
+    }
+
+    // The others have listed it there all the time, so they report no join.
+    private static TimeSpan? FindReturnToOldAddress(LogFacts facts, LogEvent last)
+    {
+        var listings = facts.About(last.Subject).Where(found => found is { IsAnnouncement: true, IsSecondPool: false })
+            .ToLookup(found => found.Author == found.Subject);
+        return last.Kind == LogEventKind.AddressConflict
+            && listings[true].LastOrNull() is { Kind: LogEventKind.Joined } own && own.At > last.At
+            && listings[false].LastOrNull() is { Kind: LogEventKind.Joined } listed && listed.Address == own.Address
+                ? own.At : null;
     }
 
     /// <summary>Returns whether a client knows no server. A rejected one can still meet other clients.</summary>

@@ -26,7 +26,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, SlowScripts.Find, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
-        ForgottenMembers.Find, PartialPartitions.Find, SecondPool.Find, SlowLoads.Find,
+        ForgottenMembers.Find, MovedMembers.FindUnknown, PartialPartitions.Find, SecondPool.Find, SlowLoads.Find,
         RestartedPrimaries.FindStandalone, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find,
         OwnReports.Crash, StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, OneWayCuts.Find,
         ManySides.Find, Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen, NetworkCauses.FaultyLink,

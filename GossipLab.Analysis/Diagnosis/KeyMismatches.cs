@@ -12,10 +12,31 @@ internal static class KeyMismatches
     private const int MaxAttempts = 100;
 
     // Both ends of a connection write their lines within this time, also if their clocks differ a little.
+    private static readonly TimeSpan Starting = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
     // An agent tries to join every 30 s.
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(35);
+
+    /// <summary>Adds to a mismatch that lasts which of its members have ignored their configured key.</summary>
+    public static LikelyCause WithIgnoredKey(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.KeyMismatch, Period.Until: null })
+        {
+            return cause;
+        }
+
+        var lines = facts.Log.Side.Of(LogEventKind.KeyIgnored).Where(found => cause.Members.Contains(found.Author))
+            .Where(found => facts.Next(found.Author, LogEventKind.Started, found.At + Starting) is null)
+            .DistinctBy(found => found.Author).ToList();
+        return lines.Count == 0 ? cause : cause with
+        {
+            Advice = $"{facts.NamesOf(lines.ConvertAll(line => line.Author))} ignored the configured key, because a "
+                + "keyring file exists. If that key is the right one, remove serf/*.keyring from the data folder, and "
+                + $"restart. {cause.Advice}",
+            For = [.. cause.For, new("The keyring file has priority.", facts.LinesOf(lines))],
+        };
+    }
 
     /// <summary>Ties the lines about a sender to the member whose joins fail at the same times.</summary>
     /// <remarks>The receivers name only an address, and a log without its start does not tell its own.</remarks>

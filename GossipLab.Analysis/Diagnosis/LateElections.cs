@@ -161,19 +161,20 @@ internal sealed class LateElections
         return last.At < (isOldTerm ? at + Moment : at - Moment);
     }
 
-    // If its log was only copied early, the others still list it.
+    // If its log was only copied early, the others still list it. One that wakes up lists it for a moment.
     private bool IsSilentAndFailed(int winner, TimeSpan at)
     {
         var member = _log.Members[winner];
         var since = member.FindSilenceBefore(at) is { } gap && gap.To > at ? gap.From : member.Last;
         return since is { } last && at - last > Ending
-            && Listings.Of(winner, last, at).LastOrNull() is { IsFailure: true };
+            && Listings.Of(winner, last, at + Moment).LastOrNull() is { IsFailure: true };
     }
 
-    // Its side can elect a server that the others have lost.
+    // Its side can elect a server that the others have lost. A leader that steps down for it has just returned.
     private bool IsBehindCut(LogEvent report) =>
         Listings.Of(report.Author, TimeSpan.MinValue, report.At + Ending).LastOrNull() is { IsFailure: true }
-        && !Returns.Of(report.Author, report.At - Ending, report.At + Moment).Any();
+        && !Returns.Of(report.Author, report.At - Ending, report.At + Moment).Any()
+        && !_terms.Of(report.Author, report.At - Moment, report.At).Any(one => one.Kind == LogEventKind.LeadershipLost);
 
     // A member that returns learns of the members that run together with the reports that it has missed.
     private bool StaysFailedForAuthor(int winner, LogEvent report) =>

@@ -65,7 +65,12 @@ internal static class Leaves
             && facts.Restarts.LastOf(one => one.Author == absent.Member) is { } start
             && facts.Starts.ShutdownBefore(start) is { } stop
             && DividedViews.LastingOf(facts, absent.Member).Exists(one => StoppedProcesses.SawLeave(facts, one, stop));
-        return hasLeft ? FindNotRejoined(facts, absent.Member) ?? absent : absent;
+
+        // A log that begins with the start does not cover the removal, but shows that its process has met nobody.
+        var isAlone = absent.Kind == Absence.Removed
+            && facts.Restarts.LastOf(one => one.Author == absent.Member && one.At > absent.Since.At) is { } later
+            && facts.Starts.BeginsLog(later) && UnjoinedMembers.FindJoinOfItself(facts, later) is not null;
+        return hasLeft || isAlone ? FindNotRejoined(facts, absent.Member) ?? absent : absent;
     }
 
     // A member that has missed a leave can learn of it after the next start. One that leaves reports that itself.

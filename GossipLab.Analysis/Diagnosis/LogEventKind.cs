@@ -461,4 +461,7 @@ public enum LogEventKind
 
     /// <summary>The primary of the author answers that it accepts only connections from its own machine.</summary>
     PrimaryProtected,
+
+    /// <summary>The author starts with the keys of its keyring file, and not with the configured one.</summary>
+    KeyIgnored,
 }

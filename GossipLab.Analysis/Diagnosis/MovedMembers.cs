@@ -64,24 +64,52 @@ internal static class MovedMembers
         };
     }
 
-    /// <summary>Returns one cause for the moved members that others seek only at their old addresses.</summary>
+    /// <summary>Returns a cut as "last seen" if the others have since heard of its member at a new address.</summary>
+    public static LikelyCause AfterCut(LogFacts facts, LikelyCause cut)
+    {
+        if (cut is not { Kind: FaultKind.Partition, Members: [var member], Period.Until: null }
+            || !facts.MemberMoves.TryGetValue(member, out var move) || move.Start.At < cut.Period.From
+            || facts.About(member, move.Start.At, facts.End).FirstOf(IsHeard) is not { } contact)
+        {
+            return cut;
+        }
+
+        return cut with
+        {
+            Title = $"{cut.Title} The others heard from it at {facts.TimeOf(contact.At)}, at a new address, so the "
+                + "cut seems to be over.",
+            Period = cut.Period with { LastSeen = move.Start.At },
+        };
+
+        bool IsHeard(LogEvent found) => found.Kind == LogEventKind.AddressConflict && found.Author != member;
+    }
+
+    /// <summary>Finds the moved members that others seek only at their old addresses.</summary>
     /// <remarks>A process without its data knows only its contacts, and a member joins only at its start.</remarks>
-    public static IEnumerable<LikelyCause> FindUnknown(LogFacts facts, List<LikelyCause> causes)
+    public static Explanation? FindUnknown(LogFacts facts) => Explain(facts, facts.MemberMoves.Values);
+
+    /// <summary>Returns the same for members that were missed before their move, unless a cause lasts.</summary>
+    public static List<LikelyCause> FindUnknown(LogFacts facts, List<LikelyCause> causes)
     {
         var lasting = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members).ToHashSet();
-        var moves = facts.MemberMoves.Values.OrderBy(move => move.Member)
-            .Where(move => !lasting.Contains(move.Member) && FindSeekers(facts, move).Count > 0).ToList();
+        var moves = facts.MemberMoves.Values.Where(move => !lasting.Contains(move.Member));
+        return Explain(facts, moves) is { } found ? [found.Cause] : [];
+    }
+
+    private static Explanation? Explain(LogFacts facts, IEnumerable<MemberMove> all)
+    {
+        var moves = all.Where(move => FindSeekers(facts, move).Count > 0).OrderBy(move => move.Member).ToList();
         if (moves.Count == 0)
         {
-            yield break;
+            return null;
         }
 
         int[] members = [.. moves.Select(move => move.Member)];
         var seekers = facts.NamesOf([.. moves.SelectMany(move => FindSeekers(facts, move)).Distinct().Order()]);
         var from = moves.Min(move => move.Start.At);
         var addresses = LogFacts.List(moves.ConvertAll(move => $"{facts.NameOf(move.Member)} at {move.NewHost}"));
-        var outages = facts.Outages.Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
-            .Where(outage => members.Contains(outage.Member) && outage.From >= from).ToList();
+        var outages = facts.Outages.Where(outage => !outage.First.IsSecondPool && members.Contains(outage.Member))
+            .Where(outage => outage.From >= from).ToList();
         var what = moves.Count == 1 ? "a new address" : "new addresses";
         var cause = new LikelyCause(FaultKind.OldAddresses, members)
         {
@@ -97,15 +125,13 @@ internal static class MovedMembers
             For =
             [
                 new($"Their own logs have {addresses}.", facts.LinesOf(moves.Select(one => one.Start))),
-                facts.Cite("The verdicts name the old addresses.", found => found.IsFailure && !found.IsSecondPool
-                    && members.Contains(found.Subject) && IsOfOldAddress(facts, found)),
+                facts.Cite("The verdicts name the old addresses.", facts.Log.Events, found => found.IsFailure
+                    && !found.IsSecondPool && members.Contains(found.Subject) && IsOfOldAddress(facts, found)),
             ],
             Against = [new("A cut of the network, or another end of the new process, can hide behind this.", [])],
         };
-        yield return facts.Explain(new Explanation(cause, IsOfMove)) with { From = from };
-
-        bool IsOfMove(LogEvent found) => found.Author != found.Subject
-            && outages.Exists(outage => outage.Member == found.Subject && outage.Contains(found.At));
+        return new Explanation(cause, found => found.Author != found.Subject && found.At >= from
+            && outages.Exists(outage => outage.Member == found.Subject && outage.Contains(found.At)));
     }
 
     private static MemberMove? FindMove(LogFacts facts, int member)
@@ -127,16 +153,14 @@ internal static class MovedMembers
     private static List<int> FindSeekers(LogFacts facts, MemberMove move)
     {
         var member = move.Member;
-        var outage = facts.OutagesOf(member).LastOrDefault(one => !one.First.IsSecondPool);
-        if (outage is not { IsOpen: true } || facts.Log.IsFiltered
-            || OwnLines.FindFinalShutdown(facts, member) is not null
+        if (facts.Log.IsFiltered || OwnLines.FindFinalShutdown(facts, member) is not null
             || facts.About(member, move.Start.At, facts.End).Any(IsAboutNewAddress))
         {
             return [];
         }
 
         var met = facts.By(member, move.Start.At, facts.End).Where(IsListing).Select(found => found.Subject);
-        return [.. outage.Listers.Except(met).Where(Seeks)];
+        return [.. facts.Authors.Except(met).Where(Seeks)];
 
         bool IsAboutNewAddress(LogEvent found) => found.Kind == LogEventKind.AddressConflict
             || (IsListing(found) && found.Kind != LogEventKind.Joined && HostOf(facts, found) == move.NewHost);
@@ -144,7 +168,7 @@ internal static class MovedMembers
         bool Seeks(int lister) => facts.Log.Members[lister].Last > move.Start.At + Settling
             && facts.By(lister).LastOf(found => OwnLines.IsStartOrStop(found)
                 || (found.Subject == member && IsListing(found))) is { } last
-            && last.Subject == member && IsOfOldAddress(facts, last) && last.Kind != LogEventKind.Joined;
+            && last.Subject == member && IsOfOldAddress(facts, last) && (last.IsFailure || last.IsReconnect);
     }
 
     private static bool IsListing(LogEvent found) => found is { IsAnnouncement: true, IsSecondPool: false };

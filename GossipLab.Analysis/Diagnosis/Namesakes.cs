@@ -79,10 +79,14 @@ internal static class Namesakes
         var joins = facts.About(member).Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false })
             .ToLookup(found => found.Author == member, found => found.Address);
         return facts.Log.Members[member].Sources.Count == 1 && joins[true].Distinct().ToList() is [var own]
-            && joins[false].Any() && !joins[false].Contains(own)
+            && joins[false].Any() && !joins[false].Contains(own) && !GetsNoAnswers(facts, member)
             && facts.About(member, source.First, source.First + Joining)
                 .Any(found => found.Kind == LogEventKind.AddressConflict);
     }
+
+    // So does the first agent itself if it restarts with a wrong address. It still answers at its real one.
+    private static bool GetsNoAnswers(LogFacts facts, int member) => facts.By(member)
+        .Where(found => found.Kind == LogEventKind.OnlyTcpAnswered).DistinctBy(found => found.Subject).Count() > 1;
 
     private static void Rename(
         LogSource source, IReadOnlyList<LogSource> sources, NameTable names, List<LogEvent> events)

@@ -30,6 +30,9 @@ internal static class ReusedAddresses
         var clients = log.Events.Where(found => DemotedServers.IsStartOfClient(log, found))
             .Select(found => found.Author).Except(log.Events.Where(one => one.IsSecondPool).Select(one => one.Subject))
             .ToHashSet();
+        var starts = Array.FindAll(EventIndex.AsArray(log.Events), found => found.Author == found.Subject
+            && found is { Kind: LogEventKind.Joined, Address: >= 0, IsSecondPool: false }
+            && !clients.Contains(found.Author));
         return log with { Events = log.Events.Select(WithOwner).ToArray() };
 
         // Raft goes on to dial a server whose address a client has got.
@@ -37,7 +40,7 @@ internal static class ReusedAddresses
         {
             if (!owners.TryGetValue(found.Subject, out var inTurn))
             {
-                return found;
+                return found with { Subject = FindSwapped(log, starts, found) ?? found.Subject };
             }
 
             var isForServer = found.Kind is LogEventKind.RaftRefused or LogEventKind.RaftTimeout
@@ -54,6 +57,20 @@ internal static class ReusedAddresses
         var isGone = last is { Kind: not LogEventKind.Joined } gone && at - gone.At > ProblemPeriod.Pause
             && !(facts.Log.Members[member].Last >= at);
         return isGone ? $"{facts.NameOf(member)}, or a new member at its former address," : facts.NameOf(member);
+    }
+
+    // Members that swap their addresses have no turns. But a leader adds a server where it has last started.
+    private static int? FindSwapped(ClusterLog log, LogEvent[] starts, LogEvent change)
+    {
+        if (change.Kind is not (LogEventKind.NonVoterAdded or LogEventKind.VoterAdded)
+            || log.Members[change.Subject] is not { IsAddress: true, Name: var address })
+        {
+            return null;
+        }
+
+        var there = starts.Where(start => start.At <= change.At).GroupBy(start => start.Author)
+            .Where(own => LogAddress.Host(log.Addresses[own.Last().Address]) == LogAddress.Host(address));
+        return there.ToList() is [var only] ? only.Key : null;
     }
 
     // Returns the first line of each member at a host; none unless each had failed or left before the next came.

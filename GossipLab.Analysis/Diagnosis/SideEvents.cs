@@ -27,7 +27,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.ReplicasCompared, LogEventKind.SnapshotInstalled, LogEventKind.ReplicaAssigned,
         LogEventKind.ReplicaMayBeAhead, LogEventKind.CopyDelayed, LogEventKind.CopySent, LogEventKind.FollowerEmpty,
         LogEventKind.HandedOver, LogEventKind.Pruned, LogEventKind.ReplicasAwaited, LogEventKind.SlotClaimed,
-        LogEventKind.BindFailed, LogEventKind.NameLost, LogEventKind.PrimaryProtected,
+        LogEventKind.BindFailed, LogEventKind.NameLost, LogEventKind.PrimaryProtected, LogEventKind.KeyIgnored,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

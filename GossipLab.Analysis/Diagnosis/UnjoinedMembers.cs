@@ -198,7 +198,8 @@ internal static class UnjoinedMembers
         where facts.Log.Program is { ReportsProbes: true, HidesJoinSuccess: false } && !facts.Log.IsFiltered
         where Reservations.HasStartedAlone(facts, start.Author, start.At - StoppedProcesses.Ending)
         let success = FindJoinOfItself(facts, start)
-        where success?.At > start.At + StoppedProcesses.Ending && facts.Log.Members[start.Author].First < start.At
+        where success?.At > start.At + StoppedProcesses.Ending
+        where facts.Log.Members[start.Author].First < start.At || facts.HasLeft(start.Author)
         where !facts.About(start.Author, start.At, facts.End).Any(FailedJoins.IsCompany)
         select start.Author;
 }

@@ -83,6 +83,7 @@ internal static class ConsulLog
             OfAuthor("Attempting re-join to previously known node: ", LogEventKind.Rejoining)
                 with { Read = ReadFormer },
             OfAuthor("Re-joined to previously known node: ", LogEventKind.Rejoining) with { Read = ReadFormer },
+            OfAuthor("keyring doesn't include key provided with -encrypt", LogEventKind.KeyIgnored),
             OfAuthor("agent: Endpoints down", LogEventKind.Exited),
             OfAuthor("Error starting agent", LogEventKind.StartFailed),
             OfAuthor("Error creating agent", LogEventKind.StartFailed),

@@ -77,6 +77,64 @@ public sealed class PodRestartTests
     public void A_refused_member_whose_log_ends_may_have_ended() => Assert.StartsWith(
         "First look whether the process of n2 runs", Of("consul-moved-server-is-killed-again").OngoingFirst[0].Advice);
 
+    // The log of n3 ends just before the clients miss its old address: a follower has nothing more to write.
+    [Fact]
+    public void A_quiet_server_whose_old_address_fails_has_not_stopped() => Assert.DoesNotContain(
+        CopiedAt("consul-wiped-servers-move-and-one-client-restarts", "13:50:49").State!.Absent,
+        one => one.Kind == Absence.Down);
+
+    [Fact]
+    public void A_client_that_finds_the_moved_servers_does_not_end_the_outage_of_another() => Assert.Contains(
+        "Tell n5 to join 10.7.0.21.", Of("consul-wiped-servers-move-and-one-client-restarts").OngoingFirst[0].Advice);
+
+    // n3 restarts with -advertise=10.9.9.9, and still answers at its real address.
+    [Fact]
+    public void An_agent_that_gets_no_answers_at_its_announced_address_is_no_second_agent()
+    {
+        var diagnosis = Of("consul-wrong-address-in-a-log-since-the-start");
+
+        Assert.Equal(5, diagnosis.Log.MemberCount);
+        Assert.Contains(diagnosis.Causes, one => one.Kind == FaultKind.WrongAddress);
+    }
+
+    [Fact]
+    public void A_start_at_the_address_that_the_others_list_ends_a_conflict() => Assert.Contains(
+        Of("consul-wrong-address-is-taken-back").Causes,
+        one => one is { Kind: FaultKind.NameConflict, Period.Status: IncidentStatus.Over });
+
+    // The link of n1 is down from 13:44:08 on.
+    [Fact]
+    public void A_removed_server_that_joins_only_itself_is_not_back()
+    {
+        var diagnosis = Of("consul-removed-server-starts-behind-a-cut");
+
+        Assert.Contains("n1 was started again, but has not rejoined", diagnosis.State?.Headline);
+        Assert.StartsWith("n1 reached no other member at its start.", diagnosis.OngoingFirst[0].Title);
+    }
+
+    [Fact]
+    public void Wiped_servers_need_a_recovery_also_without_the_log_of_the_last_leader() => Assert.Contains(
+        "peers.json", Of("consul-two-wiped-servers-in-logs-since-each-start").OngoingFirst[0].Advice);
+
+    // A kill of the leader then cost the quorum.
+    [Fact]
+    public void A_server_at_the_former_address_of_a_client_can_lack_its_vote() => Assert.Contains(
+        "n3 was added to Raft without a vote", Of("consul-server-and-client-swap-addresses").State?.Text);
+
+    [Fact]
+    public void A_cut_does_not_last_once_the_others_hear_of_the_new_address() =>
+        Assert.Equal(FaultKind.NameConflict, Of("consul-server-moves-away-from-a-cut").OngoingFirst[0].Kind);
+
+    // n2 wakes up at 13:43:03, and hears of the election of n3, which is dead by then.
+    [Fact]
+    public void A_leader_that_wakes_up_reports_no_new_election() => Assert.Contains(
+        Of("consul-old-leader-wakes-after-its-successor-is-killed").Interruptions,
+        one => one.Text.Contains("n3, the leader, had ended by 13:42:38, and n1 was elected at 13:43:51"));
+
+    [Fact]
+    public void A_corrected_key_has_no_effect_beside_a_keyring_file() => Assert.StartsWith(
+        "n2 ignored the configured key", Of("consul-keyring-outlasts-the-corrected-key").Causes[0].Advice);
+
     // n1 is killed, and n6, a replica of n3, restarts at its address. Nobody flags n1.
     [Fact]
     public void A_primary_whose_address_another_node_has_taken_is_down()
