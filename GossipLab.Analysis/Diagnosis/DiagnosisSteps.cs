@@ -146,6 +146,7 @@ internal static class DiagnosisSteps
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
         amended = amended.ConvertAll(cause => RefusingMembers.Amend(facts, cause));
         amended = amended.ConvertAll(cause => SwappedAddresses.WithFlagsOfStart(facts, cause));
+        amended = TakenAddress.WithoutResults(facts, amended);
         amended = amended.ConvertAll(cause => TlsFailures.WithRival(facts, NewAddresses.WithRival(facts, cause)));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => PartialPartitions.WithRemainder(facts, causes, cause));
@@ -179,6 +180,7 @@ internal static class DiagnosisSteps
         causes.AddRange(FindLocalFaults(facts));
         causes.AddRange(ShardDowntimes.FindIncidents(facts, causes));
         causes.AddRange(TakenAddress.FindIncidents(facts));
+        causes.AddRange(StrandedNodes.Find(facts, causes));
         causes.AddRange(UnreachedPrimaries.Find(facts, causes));
     }
 

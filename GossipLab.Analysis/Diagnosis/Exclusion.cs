@@ -39,7 +39,7 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
 
         // A process that starts copies the list of another, also while the member is not accepted.
         bool IsOfNewcomer(LogEvent found) => facts.By(found.Author, found.At - Start, found.At + Start)
-            .Any(own => own.Kind == LogEventKind.Started);
+            .Any(own => own.Kind == LogEventKind.Started) && !HaveAllListersRestarted(facts, member, found.At + Start);
     }
 
     /// <summary>Returns when a member that some lines reject for its data center had the right one; or null.</summary>
@@ -51,6 +51,11 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
             .Concat(facts.Log.Side.Of(LogEventKind.Registered).Where(found => found.Author == member))
             .Where(found => found.At > last + Start).Min(found => (TimeSpan?)found.At);
     }
+
+    private static bool HaveAllListersRestarted(LogFacts facts, int member, TimeSpan at) =>
+        facts.OutagesOf(member).LastOrDefault(one => one.IsFailed && !one.First.IsSecondPool && one.From <= at)
+            is { } outage
+        && outage.Listers.All(lister => facts.Next(lister, LogEventKind.Started, outage.From)?.At <= at);
 
     // The others have listed it there all the time, so they report no join.
     private static TimeSpan? FindReturnToOldAddress(LogFacts facts, LogEvent last)

@@ -80,7 +80,7 @@ internal static class FailedSynchronizations
         var last = replies[^1].At;
         var result = facts.By(member, last, facts.End).FirstOf(IsResult);
         var attempts = $"It reached its primary {replies.Count} times {facts.Between(replies[0].At, last)}";
-        return new LikelyCause(FaultKind.ReplicationBroken, [member])
+        var cause = new LikelyCause(FaultKind.ReplicationBroken, [member])
         {
             Title = result is null ? $"{facts.NameOf(member)} does not complete its synchronization. {attempts}."
                 : $"{facts.NameOf(member)} could not complete its synchronization. {attempts}.",
@@ -95,6 +95,19 @@ internal static class FailedSynchronizations
             To = last,
             Period = new IncidentPeriod(replies[0].At, result?.At) { LastSeen = last },
             For = [new("Each new attempt shows that the one before has failed.", facts.LinesOf(replies))],
+        };
+        if (StrandedNodes.FindCallOfItself(facts, member, last) is not { } change)
+        {
+            return cause;
+        }
+
+        return cause with
+        {
+            Title = $"{facts.NameOf(member)} started at {facts.AddressOf(change)}, the saved address of its primary, "
+                + "and dialed itself.",
+            Advice = result is null ? MovedNodes.AdviseReplica(facts, member)
+                : "That is over. Keep the addresses across restarts, or let no node take that of another.",
+            For = [new("It reports that address for its own id.", facts.LinesOf([change])), .. cause.For],
         };
     }
 }

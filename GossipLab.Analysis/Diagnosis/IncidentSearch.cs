@@ -87,7 +87,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         }
 
         var skipped = facts.ShareOf(_skipped.Sum(period => period.Problems.Count));
-        var rest = 1 - causes.Sum(cause => cause.Share) - facts.ShareOf(IsOfLostMajority) - skipped;
+        var implied = facts.ShareOf(problem => IsOfLostMajority(problem) || IsOfMove(causes, problem));
+        var rest = 1 - causes.Sum(cause => cause.Share) - implied - skipped;
         if (causes.Exists(cause => cause.Share > 0) && rest >= MinTotalShare)
         {
             yield return FormattableString.Invariant($"{100 * rest:0} % of the lines that report a problem, such as ")
@@ -162,6 +163,11 @@ internal sealed class IncidentSearch(LogFacts facts)
     private bool IsOfLostMajority(LogEvent problem) => problem.Kind is LogEventKind.LostMajority or LogEventKind.Unheard
         && facts.AllOutages.Any(outage => outage.First.Kind == LogEventKind.Unheard && outage.Contains(problem.At)
             && problem.At - outage.From <= MajorityLosses.Together);
+
+    // These causes rest on new addresses, and not on the problems that follow from them.
+    private static bool IsOfMove(List<LikelyCause> causes, LogEvent problem) => causes.Exists(cause =>
+        cause is { Kind: FaultKind.TakenAddress } or { Kind: FaultKind.OldAddresses, Share: 0 }
+        && problem.At >= cause.From - Moment && problem.At <= cause.To);
 
     // What lasts comes first, then failures and crashes, then mere suspicions.
     private (bool, bool) PriorityOf(ProblemPeriod period) => (

@@ -193,6 +193,7 @@ public sealed class LogOutage
         var joins = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Joined);
         var starts = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Started);
         var conflicts = new EventIndex(log, one => one.Subject, one => one.Kind == LogEventKind.AddressConflict);
+        var refusals = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.SendRefused);
         var end = log.Members.Max(member => member.Last);
         var ownSide = new OwnSideReturns(log);
         foreach (var outage in returned)
@@ -205,11 +206,12 @@ public sealed class LogOutage
             var latest = outage.End + NewFault;
             var join = joins.Of(outage.Member, outage.From, TimeSpan.MaxValue)
                 .Where(found => found.IsSecondPool == outage.First.IsSecondPool)
-                .Where(found => outage._listers.Contains(found.Author))
+                .Where(found => outage._listers.Contains(found.Author) && !IsOutvoted(outage, found))
                 .Select(found => (TimeSpan?)found.At).FirstOrDefault();
             var isMissedLater = outage._listers.Any(lister => log.Members[lister].Last > latest)
                 || conflicts.Of(outage.Member, outage.End - Moment, latest)
-                    .Any(found => outage._listers.Contains(found.Author));
+                    .Any(found => outage._listers.Contains(found.Author))
+                || (join is null && refusals.Of(outage.Member, outage.End + Moment, TimeSpan.MaxValue).Any());
             var isUnreported = outage._hasRunOn || outage._listers.Select(lister => log.Members[lister].Last)
                 .Any(last => last > outage.End + Moment && end - last <= NewFault);
             var isReportedLater = log.Program.ReportsProbes && join > outage.End + Moment;
@@ -226,8 +228,21 @@ public sealed class LogOutage
         // A process that starts lists the members of its own side.
         bool IsFoundByNewcomer(LogOutage outage) =>
             joins.Of(outage.Member, outage.End - Moment, outage.End).ToList() is [_, ..] last
-            && last.TrueForAll(found => found.Author != outage.Member
-                && starts.Of(found.Author, found.At - MaxPause, found.At + Moment).Any());
+            && last.TrueForAll(found => found.Author != outage.Member && IsFirstOfProcess(outage, found));
+
+        // Its first join can take long, as each contact behind a cut has to time out.
+        bool IsFirstOfProcess(LogOutage outage, LogEvent join)
+        {
+            var recent = join.At - MaxPause;
+            var from = log.Program.ReportsProbes && outage.From < recent ? outage.From : recent;
+            return starts.Of(join.Author, from, join.At + Moment).LastOrNull() is { } start
+                && !joins.Of(outage.Member, start.At, recent).Any(found => found.Author == join.Author);
+        }
+
+        // A lister that restarts has forgotten its verdict. Those that run on and still refuse the member have not.
+        bool IsOutvoted(LogOutage outage, LogEvent join) => IsFirstOfProcess(outage, join)
+            && conflicts.Of(outage.Member, join.At, join.At + NewFault).Any(found =>
+                outage._listers.Contains(found.Author) && !starts.Of(found.Author, outage.From, found.At).Any());
     }
 
     // Those that lost a member in a partition can end before the repair. It is back when it meets others of their side.

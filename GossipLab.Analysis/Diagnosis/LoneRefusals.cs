@@ -31,6 +31,11 @@ internal sealed class LoneRefusals(ClusterLog log)
     {
         var name = facts.NameOf(loss.Author);
         var at = facts.TimeOf(loss.At);
+        if (StrandedNodes.IsStranded(EventIndex.AsArray(facts.Log.Events), loss))
+        {
+            return $"No known line shows that {name} has reached another node since its start.";
+        }
+
         var mayBeEarlier = facts.Log.Events.Any(found => found.Kind == LogEventKind.PrimaryRefused
             && (found.At <= loss.At || facts.Log.Members[found.Author].First > loss.At));
         if (mayBeEarlier && LastEvidence.HasRefusingAddress(facts, []))
@@ -83,7 +88,8 @@ internal sealed class LoneRefusals(ClusterLog log)
 
     private bool IsLone(LogEvent loss)
     {
-        if (Writes(loss.Author, LogEventKind.Reset, loss.At - Moment, loss.At + Moment) || HasDroppedPrimary(loss))
+        if (Writes(loss.Author, LogEventKind.Reset, loss.At - Moment, loss.At + Moment) || HasDroppedPrimary(loss)
+            || StrandedNodes.IsStranded(EventIndex.AsArray(log.Events), loss))
         {
             return true;
         }

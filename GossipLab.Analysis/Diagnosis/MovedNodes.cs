@@ -38,6 +38,11 @@ internal sealed record MovedNodes(List<LogEvent> Starts, List<LogEvent> Changes)
     public static bool IsAfterRepair(LogFacts facts, LikelyCause cause) => cause.Kind == FaultKind.OldAddresses
         && (cause.Period.Until is not null || facts.Moves.Exists(move => cause.Period.From == move.Until));
 
+    /// <summary>Says what to do with a replica that dials the old address of its primary.</summary>
+    public static string AdviseReplica(LogFacts facts, int replica) =>
+        $"Run CLUSTER NODES on {facts.NameOf(replica)}. If it lists its primary at the new address, run CLUSTER "
+        + "REPLICATE there with that id; if not, CLUSTER MEET. Check first that the primary runs and has its keys.";
+
     /// <summary>Returns whether old suspicions became verdicts at a time.</summary>
     public bool IsMeeting(TimeSpan time) => Changes.Exists(change => (time - change.At).Duration() <= Spreading);
 
@@ -140,10 +145,7 @@ internal sealed record MovedNodes(List<LogEvent> Starts, List<LogEvent> Changes)
         {
             Title = $"{facts.NameOf(replica)} {verb} {facts.AddressOf(old)}, the saved address of its primary, after "
                 + "the nodes have met again. Such a replica gets no data, and does not take over.",
-            Advice = end is not null ? "That is over. Check master_link_status there."
-                : $"Run CLUSTER NODES on {facts.NameOf(replica)}. If it lists its primary at the new address, run "
-                    + "CLUSTER REPLICATE there with that id; if not, CLUSTER MEET. Check first that the primary runs "
-                    + "and has its keys.",
+            Advice = end is null ? AdviseReplica(facts, replica) : "That is over. Check master_link_status there.",
             IsStated = true,
             Period = new IncidentPeriod(Until, end?.At),
             For = [facts.Cite("It says so itself.", attempts.Contains)],

@@ -24,6 +24,7 @@ internal static class MutualSuspicions
     private static bool IsSuspicion(LogEvent found) => found.Kind == LogEventKind.PossiblyFailing;
 
     private static bool MayExplain(LikelyCause incident, LogEvent suspicion) =>
-        (incident.Members.Count == 0 || incident.Members.Any(suspicion.Concerns))
+        (incident.Members.Count == 0 || incident.Members.Any(suspicion.Concerns)
+            || incident.Kind is FaultKind.TakenAddress or FaultKind.OldAddresses)
         && incident.Period.From <= suspicion.At + 3 * Together && !(incident.Period.Until < suspicion.At - Together);
 }

@@ -253,7 +253,8 @@ internal static class NewIdentities
     /// <remarks>Redis 8.8.0 never flags the old id, so no node reports this outage.</remarks>
     public static IEnumerable<Interruption> FindUnservedSlots(LogFacts facts, EndState state) =>
         from start in FindStarts(facts)
-        where !state.MayLackMembers && FindJoin(facts, start) is null && MayOwnSlots(facts, start)
+        where !state.MayLackMembers && MayOwnSlots(facts, start)
+        where FindJoin(facts, start) is null || IsUnservedInSilence(facts, start)
         let role = facts.By(start.Author, TimeSpan.MinValue, start.At - StartDuration / 2)
             .LastOf(found => found.Kind is LogEventKind.ReplicaConnected or LogEventKind.Following)
         where role is { Kind: LogEventKind.ReplicaConnected }
@@ -267,11 +268,17 @@ internal static class NewIdentities
                 + "they were assigned again.",
         };
 
-    // The new id has joined, but nodes refuse commands since the old one was flagged.
+    // The new id has joined, but nodes refuse commands since the old one was flagged, or do not need all slots.
     private static bool HasLeftSlots(LogFacts facts, LogEvent start) => FindJoin(facts, start) is not null
-        && MayOwnSlots(facts, start) && MajorityLosses.WasUnavailable(facts.Within(start.At - ProblemPeriod.Pause,
-            facts.End).Where(found => found.Author != start.Author), TimeSpan.MaxValue)
+        && MayOwnSlots(facts, start) && (OthersRefuse(facts, start) || IsUnservedInSilence(facts, start))
         && facts.OutagesOf(start.Author).Any(outage => outage.IsOpen && IsOfOldId(facts, outage));
+
+    private static bool OthersRefuse(LogFacts facts, LogEvent start) => MajorityLosses.WasUnavailable(
+        facts.Within(start.At - ProblemPeriod.Pause, facts.End).Where(found => found.Author != start.Author),
+        TimeSpan.MaxValue);
+
+    private static bool IsUnservedInSilence(LogFacts facts, LogEvent start) => WipedShards.IsWiped(facts, start.Author)
+        && !facts.Within(start.At - ProblemPeriod.Pause, facts.End).Any(MajorityLosses.IsRefusal);
 
     private static LikelyCause WithUnservedSlots(LogFacts facts, LikelyCause cause, List<LogEvent> owners)
     {
@@ -292,9 +299,9 @@ internal static class NewIdentities
         outside.FindAll(start => MayOwnSlots(facts, start)) switch
         {
             [] => Advice,
-            var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy} {Advice}",
             var owners when owners.TrueForAll(start => WipedShards.IsWiped(facts, start.Author)) =>
                 $"{AfterWipe} {Advice}",
+            var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy} {Advice}",
             _ => $"{Rescue} {Advice}",
         };
 

@@ -43,8 +43,9 @@ internal static class RaftServers
     public static string? DescribeOutsiders(LogFacts facts, EndState state)
     {
         var outside = FindOutsiders(facts, state);
-        return outside.Count == 0 ? null : $"No known line adds {facts.NamesOf(outside)} to Raft again after a "
-            + "removal: check the voters before you stop a server.";
+        return outside.Count == 0 ? DescribeCandidates(facts, state)
+            : $"No known line adds {facts.NamesOf(outside)} to Raft again after a removal: check the voters before you "
+                + "stop a server.";
     }
 
     /// <summary>Says of an incident that is over which servers have lost their vote in it, and still lack it.</summary>
@@ -101,6 +102,26 @@ internal static class RaftServers
 
         var present = facts.Servers.Except(state.Absent.Select(one => one.Member));
         return [.. present.Except([won.Author]).Where(one => IsOutside(facts, one, won.At) || IsUnlisted(facts, one))];
+    }
+
+    // The line of a removal can be in a log that is gone. A leader tries each server that it has, also a blocked one.
+    private static string? DescribeCandidates(LogFacts facts, EndState state)
+    {
+        var from = facts.End - 2 * MaxRetry;
+        var rejections = EventIndex.Within(facts.Log.Side.Of(LogEventKind.VoteRejected), from, facts.End)
+            .Where(found => Leads(facts, found.Author));
+        var hasElection = facts.Log.Elections.Any(found => found.IsElection && found.At > from);
+        var failures = facts.Log.RaftTimeouts.Concat(facts.Log.RaftRefusals).Concat(facts.Log.RaftStalls)
+            .Concat(facts.Log.TlsErrors).Where(found => found.At >= from - MaxRetry);
+        int[] candidates =
+        [
+            .. rejections.GroupBy(found => found.Subject).Where(own => own.Last().At - own.First().At >= MaxRetry)
+                .Select(own => own.Key).Intersect(facts.Servers).Except(state.Absent.Select(one => one.Member))
+                .Except(FindLostVotes(facts, state).Select(last => last.Subject)).Order(),
+        ];
+        return candidates.Length == 0 || hasElection || failures.Any() ? null
+            : $"The leader keeps refusing to vote for {facts.NamesOf(candidates)}, as it does after a removal from "
+                + "Raft: check the voters before you stop a server.";
     }
 
     // A leader removes itself at its old address, and the gossip shows nothing of that.

@@ -35,7 +35,7 @@ internal static class RenamedAgents
         }
 
         // A log without its start has only the name of its file, which stays the same.
-        var first = facts.About(other).FirstOrNull();
+        var first = FindReturnOfName(facts, other, outage) ?? facts.About(other).FirstOrNull();
         var old = facts.Log.Members[member];
         var hasRunBeside = old.OwnNames.Count > 0 && old.Last > first?.At;
         return first is { Kind: LogEventKind.Joined or LogEventKind.Started } line && !hasRunBeside
@@ -105,6 +105,13 @@ internal static class RenamedAgents
             ? ""
             : $" If {facts.NameOf(replacement.Successor)} has its data folder, run force-leave -prune "
                 + $"{facts.NameOf(replacement.Server)}, or the leader will remove their common node id again.";
+
+    // The agent can get its former name back.
+    private static LogEvent? FindReturnOfName(LogFacts facts, int former, LogOutage outage) => facts.OutagesOf(former)
+        .Where(own => own is { IsFailed: true, IsOpen: false, First.IsSecondPool: false })
+        .Where(own => own.From < outage.From - MaxLead && own.End > outage.From - MaxLead)
+        .Select(own => facts.About(former, own.End, own.End).FirstOf(found => found.Kind == LogEventKind.Joined))
+        .LastOrDefault();
 
     private static bool IsPruned(LogFacts facts, int member) =>
         facts.Log.Side.Of(LogEventKind.Pruned).LastOf(found => found.Subject == member) is { } pruned

@@ -53,6 +53,7 @@ internal static class ShardDowntimes
         from outage in facts.OutagesOf(start.Author)
         where outage is { IsFailed: true, First.Kind: not LogEventKind.Unheard } && outage.Contains(start.At)
         where outage.From < start.At && HasNoSequel(facts, outage.From, start)
+        where !NewIdentities.IsOfOldId(facts, outage)
         select new Interruption([start.Author], outage.From, start.At, IsOngoing: false)
         {
             Basis = TimeBasis.Noticed,

@@ -118,7 +118,8 @@ internal static class StaleReplicas
         + $"{primary} then drops them. First run SAVE on {replica} if it answers, and copy the data files of both. If "
         + $"those of {primary} have the keys, start it, and bring {replica} back only when all other primaries report "
         + $"cluster_state:ok. {primary} itself does so too early, while the others still flag it. If they lack the "
-        + $"keys, do not start {primary} until {replica} has taken over.";
+        + $"keys, do not start {primary} until {replica} has taken over. After a restart, a replica does that only "
+        + "with CLUSTER FAILOVER FORCE.";
 
     private static bool HasEnded(List<LikelyCause> causes, int member) => causes.Exists(cause =>
         cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart

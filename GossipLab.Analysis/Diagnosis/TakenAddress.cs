@@ -33,10 +33,15 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
     public static IEnumerable<Interruption> FindUnservedSlots(LogFacts facts) =>
         from one in FindUnflagged(facts)
         let end = one.FindEnd(facts)
-        let time = end is { } until
-            ? $"failed from {facts.TimeOf(one.Change.At)} or earlier to {facts.TimeOf(until)}"
-            : $"have failed since {facts.TimeOf(one.Change.At)} or earlier"
-        select new Interruption([one.Primary ?? one.Replica], one.Change.At, end, IsOngoing: end is null)
+        let isOngoing = end is null && one.FindLastSign(facts) is null
+        let start = $"{facts.TimeOf(one.Change.At)} or earlier"
+        let time = end switch
+        {
+            { } until => $"failed from {start} to {facts.TimeOf(until)}",
+            null when isOngoing => $"have failed since {start}",
+            null => $"failed from {start} on",
+        }
+        select new Interruption([one.Primary ?? one.Replica], one.Change.At, end, IsOngoing: isOngoing)
         {
             Basis = TimeBasis.Latest,
             Text = $"Requests to the slots of {one.NamePrimary(facts)} {time}, as another node had its address.",
@@ -56,6 +61,20 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
     /// <summary>Returns a warning for each replica that has copied the wrong node, and not its primary since.</summary>
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) =>
         facts.TakenAddresses.Select(one => one.Warn(facts)).OfType<DataWarning>();
+
+    /// <summary>Drops the incidents that only follow from such a start: their advice would mislead.</summary>
+    public static List<LikelyCause> WithoutResults(LogFacts facts, List<LikelyCause> causes)
+    {
+        var results = causes.FindAll(cause => IsResult(facts, cause));
+        var origin = causes.Find(cause => cause.Kind == FaultKind.TakenAddress);
+        var share = results.Sum(result => result.Share);
+        return [.. causes.Except(results).Select(cause => cause == origin ? cause with { Share = share } : cause)];
+    }
+
+    private static bool IsResult(LogFacts facts, LikelyCause cause) =>
+        cause.Kind is FaultKind.UnassignedSlots or FaultKind.FailoverBlocked
+        && FindUnflagged(facts).Any(one => one.IsFlaggedAtOnce(facts) && cause.Members.Contains(one.Replica)
+            && cause.Period.From >= one.Change.At - Spreading && !(cause.Period.From > one.FindEnd(facts)));
 
     private static TakenAddress? Find(LogFacts facts, LogEvent change)
     {
@@ -94,6 +113,29 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
         && (Primary is null ? !facts.Log.Members[outage.Member].HasLog : outage.Member == Primary)
         && outage.Contains(Change.At + Spreading));
 
+    // Valkey 9.1.0 does that when another id answers. Each node flags for itself, and reports no verdict.
+    private bool IsFlaggedAtOnce(LogFacts facts) => facts.By(Replica, Change.At - Spreading, Change.At + Spreading)
+        .Any(found => found.Kind == LogEventKind.Mentioned && found.Subject != Change.Subject);
+
+    private string AdviseOnRepair(LogFacts facts, bool hasCopied)
+    {
+        var primary = NamePrimary(facts);
+        var replica = facts.NameOf(Replica);
+        var hasStarted = Primary is { } known && facts.By(known).LastOf(OwnLines.IsStartOrStop) is
+            { Kind: LogEventKind.Started } start && start.At >= Change.At - Spreading;
+        var back = hasStarted ? $"As {primary} has started elsewhere, {StrandedNodes.Meet}."
+            : $"Start {primary} with its data, or if it runs, {StrandedNodes.Meet}.";
+        return (hasCopied, IsFlaggedAtOnce(facts)) switch
+        {
+            (true, _) when FindStop(facts) is not null => $"{back} Start {replica} only when the cluster serves again.",
+            (true, true) => $"Stop {replica} now: it can take over by itself, with the keys of another shard, and "
+                + $"{primary} would then drop its own. Go on only if it has not taken over. {back}",
+            (true, false) => $"{back} Do not fail over to {replica}: it no longer has the keys of its shard.",
+            _ => $"{back} If it cannot start, check that {replica} has the keys of its own shard, and run CLUSTER "
+                + "FAILOVER FORCE there.",
+        };
+    }
+
     private string NamePrimary(LogFacts facts) =>
         Primary is { } primary ? facts.NameOf(primary) : $"the primary of {facts.NameOf(Replica)}";
 
@@ -105,7 +147,16 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
     private TimeSpan? FindEnd(LogFacts facts) => facts.By(Replica, Change.At + Moment, FindTurn(facts)?.At ?? facts.End)
         .FirstOf(found => found.Kind == LogEventKind.AddressChanged
             && (found.Subject == Primary || (found.Subject != Change.Subject && found.Address == Change.Address)))?.At
-        ?? FindTurn(facts)?.At;
+        ?? FindTurn(facts)?.At ?? FindMeeting(facts)?.At;
+
+    private LogEvent? FindStop(LogFacts facts) => OwnLines.FindFinalShutdown(facts, Replica);
+
+    // A replica that was stopped cannot tell that the others have found its primary.
+    private LogEvent? FindMeeting(LogFacts facts) => FindStop(facts) is null || Primary is not { } primary ? null
+        : facts.About(primary, Change.At + Moment, facts.End).FirstOf(one => one.Kind == LogEventKind.AddressChanged);
+
+    // Only the replica tells of a primary that no line names.
+    private TimeSpan? FindLastSign(LogFacts facts) => Primary is null ? FindStop(facts)?.At : null;
 
     private LogEvent? FindCopy(LogFacts facts) => facts.By(Replica, Change.At, FindEnd(facts) ?? facts.End)
         .FirstOf(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing or LogEventKind.Started)
@@ -118,22 +169,20 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
         var replica = facts.NameOf(Replica);
         var copy = FindCopy(facts);
         var result = copy is { } load ? $" {replica} copied that node at {facts.TimeOf(load.At)}." : "";
-        var failover = copy is null
-            ? $"If it cannot start, check that {replica} has the keys of its own shard, and run CLUSTER FAILOVER FORCE "
-                + "there."
-            : $"Do not fail over to {replica}: it no longer has the keys of its shard.";
+        var effect = IsFlaggedAtOnce(facts)
+            ? "Nodes that find another one at its address flag it at once, and refuse commands."
+            : "Such a primary is \"noaddr\" and is not flagged, so no replica takes over.";
         return new LikelyCause(FaultKind.TakenAddress, [Primary ?? Replica])
         {
             Title = $"{facts.NameOf(Change.Subject)}, a node of another shard, took {facts.AddressOf(Change)}, the "
-                + $"address of {primary}. Such a primary is \"noaddr\" and is not flagged, so no replica takes over."
-                + result,
-            Advice = end is null ? $"Start {primary} with its data. {failover}"
+                + $"address of {primary}. {effect}{result}",
+            Advice = end is null ? AdviseOnRepair(facts, copy is not null)
                 : $"Check that {replica} has the keys of its own shard. Keep the addresses across restarts, or let no "
                     + "node take that of another.",
             IsStated = true,
             From = Change.At,
             To = end ?? facts.End,
-            Period = new IncidentPeriod(Change.At, end),
+            Period = new IncidentPeriod(Change.At, end) { LastSeen = FindLastSign(facts) },
             For = [new($"{replica} was dialing that address.", facts.LinesOf([Change]))],
         };
     }

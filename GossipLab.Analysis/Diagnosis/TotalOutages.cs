@@ -185,7 +185,7 @@ internal static class TotalOutages
             return new Interruption(members, from, back, IsOngoing: false)
             {
                 Basis = TimeBasis.Exact,
-                Text = $"{names} were all shut down for at least {LogFacts.Duration(back - from)}, from "
+                Text = $"{names} were all shut down for {LogFacts.AtLeast(back - from)}, from "
                     + $"{facts.TimeOf(from)} on, and {again}. Unless other members ran, the cluster was unavailable.",
             };
         }

@@ -133,7 +133,8 @@ internal static class WrongAddresses
         var misdirected = facts.Problems.Where(found => found.Kind == LogEventKind.UnexpectedPing
                 && hosts[found.Subject] is { } host && found.Address >= 0 && facts.AddressOf(found) == host
                 && (hosts[found.Author] == host || facts.Log.Members[found.Author].Addresses.Count == 0))
-            .DistinctBy(found => found.Subject).Where(found => IsRunningAfter(facts, found)).ToList();
+            .DistinctBy(found => found.Subject).Where(found => IsRunningAfter(facts, found))
+            .Where(found => !IsRenamed(found.Subject)).ToList();
         if (misdirected.Count == 0)
         {
             return null;
@@ -144,6 +145,9 @@ internal static class WrongAddresses
         return members.Length < 2 ? null : Describe(facts, members,
             $"{facts.NamesOf(members)} announce the same address, {shared}, so each gets its own pings.",
             "The address belongs to a NAT, a container bridge or the loopback interface. " + SetAddress);
+
+        bool IsRenamed(int member) => facts.Log.Members[member].Addresses is [.., var address]
+            && facts.MembersAtHostOf(address).Any(one => RenamedAgents.FindNewName(facts, one) is not null);
     }
 
     // After a restart under a new name, pings for the old one arrive too. But the old one writes and joins no more.
