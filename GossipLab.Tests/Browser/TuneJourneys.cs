@@ -32,6 +32,11 @@ public sealed class TuneJourneys(BrowserFixture browser)
         await visit.Find("tune-method").Locator("summary").ClickAsync();
         await Expect(visit.Page.GetByText("Compression is not included")).ToBeVisibleAsync();
         Assert.Empty(await Axe.FindBarriersAsync(visit));
+        await visit.Page.SetViewportSizeAsync(390, 844);
+        await visit.Find("tune-chart").Locator("summary").ClickAsync();
+        var chart = visit.Find("tune-chart").GetByRole(AriaRole.Region, new() { Name = "Trade-off" });
+        await Expect(chart.GetByText("yours").Filter(new() { Visible = true })).ToBeVisibleAsync();
+        Assert.Equal(0, await chart.EvaluateAsync<int>("box => box.scrollWidth - box.clientWidth"));
         await visit.Find("tune-comparison").GetByRole(AriaRole.Link).First.ClickAsync();
 
         await Expect(visit.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex("/lab\\?.*&lab="));

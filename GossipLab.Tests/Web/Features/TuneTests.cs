@@ -213,7 +213,8 @@ public sealed class TuneTests : MudContext
             parameters => parameters.Add(it => it.Picture, picture).Add(it => it.Links, Links));
 
         Assert.Empty(details.FindAll("details[open]"));
-        Assert.Equal(picture.Ranked.Count, details.FindAll("svg a").Count);
+        Assert.Equal(picture.Ranked.Count, details.FindAll(".for-desktop svg a").Count);
+        Assert.Equal(picture.Ranked.Count, details.FindAll(".for-phone svg a").Count);
         Assert.Equal(picture.Ranked.Count, details.FindAll("tbody tr").Count);
         Assert.Equal(16, map.FindAll("td a").Count);
         Assert.Contains("yours", map.Find("a.above.named").TextContent, StringComparison.Ordinal);

@@ -13,12 +13,13 @@ namespace GossipLab.Web.Features.Tune;
 /// </summary>
 /// <param name="picture">The results to draw.</param>
 /// <param name="links">The addresses of the runs.</param>
-internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
+/// <param name="isNarrow">Whether it is drawn for the width of a phone.</param>
+internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links, bool isNarrow)
 {
-    private const int Left = 72;
     private const int Top = 30;
-    private const int Wide = 700;
     private const int High = 300;
+    private const int Right = 28;
+    private const int NameWidth = 70;
 
     private readonly StringBuilder _text = new();
     private readonly List<CandidateResult> _drawn =
@@ -26,6 +27,12 @@ internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
 
     private double _max = 1;
     private (int Low, int High) _decades = (0, 1);
+
+    private int Left => isNarrow ? 56 : 72;
+
+    private int Wide => isNarrow ? 266 : 700;
+
+    private int Width => Left + Wide + Right;
 
     /// <summary>Returns the drawing as an SVG element.</summary>
     public string Write()
@@ -38,7 +45,7 @@ internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
             .Append(limits.FalseDeathsPerDay ?? 0).Where(rate => rate > 0).DefaultIfEmpty(1)
             .Select(rate => Math.Max(rate, TuningFigures.MinRate)).ToList();
         _decades = ((int)Math.Floor(Math.Log10(rates.Min())), (int)Math.Floor(Math.Log10(rates.Max())) + 1);
-        _text.Append("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 800 390\" role=\"group\" ")
+        _text.Append($"<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {Width} 390\" role=\"group\" ")
             .Append(CultureInfo.InvariantCulture, $"aria-label=\"{Encode(TuneText.TradeOff)}\" font-size=\"13\">");
         Axes();
         Limit(limits.DetectWithin is { } within ? $"M{Format(X(within.TotalSeconds))} {Top}V{Top + High}" : null);
@@ -46,6 +53,12 @@ internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
         foreach (var finding in _drawn)
         {
             Mark(finding);
+        }
+
+        // Names come last, so that no mark covers them.
+        foreach (var finding in _drawn.Where(one => one == picture.Best || one.Candidate.Index == 0))
+        {
+            Name(finding);
         }
 
         return _text.Append("</svg>").ToString();
@@ -68,7 +81,7 @@ internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
         }
 
         AddText(Left, Top - 12, "start", TuneText.DeathAxis);
-        AddText(Left + Wide / 2.0, Top + High + 44, "middle", TuneText.DetectAxis);
+        AddText(isNarrow ? Width / 2.0 : Left + Wide / 2.0, Top + High + 44, "middle", TuneText.DetectAxis);
     }
 
     // Returns the smallest axis maximum with four round steps that is not below the figure.
@@ -90,31 +103,34 @@ internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
     {
         var rate = finding.FalseDeaths.PerDay;
         var isNone = finding.FalseDeaths.PerDay.Value == 0;
-        var x = X(finding.Detection.Percentile95);
-        var y = Y(isNone ? rate.High : rate.Value);
-        var size = Math.Clamp(3 + Math.Sqrt(finding.Bytes.Value) / 6, 4, 14);
+        var (x, y, size) = PlaceOf(finding);
         var verdict = finding.Verdict.ToString().ToLowerInvariant();
-        var name = finding switch
-        {
-            _ when finding == picture.Best => TuneText.BestName(finding),
-            { Candidate.Index: 0 } => TuneText.Yours(picture.Plan),
-            _ => null,
-        };
         var label = Encode($"{TuneText.Changes(picture.Plan, finding)}: {TuneText.Point(finding)}");
         var bar = isNone
             ? $"M{Format(x)} {Format(y)}V{Format(Math.Min(Top + High, y + 26))}m-4 -6l4 6l4 -6"
             : $"M{Format(x)} {Format(Y(Math.Max(rate.Low, Math.Pow(10, _decades.Low))))}V{Format(Y(rate.High))}";
-        var ring = finding == picture.Best
-            ? $"<circle class=\"best\" cx=\"{Format(x)}\" cy=\"{Format(y)}\" r=\"{Format(size + 5)}\"/>" : "";
         _text.Append($"<a href=\"{Encode(links.Of(finding, TrialKind.Crash))}\" aria-label=\"{label}\">")
             .Append($"<title>{label}</title><path class=\"bar {verdict}\" d=\"{bar}\"/>")
-            .Append($"<path class=\"dot {verdict}\" d=\"{Shape(finding.Verdict, x, y, size)}\"/>{ring}");
-        if (name is not null)
-        {
-            AddText(x + size + 8, y - 6, "start", name);
-        }
+            .Append($"<path class=\"dot {verdict}\" d=\"{Shape(finding.Verdict, x, y, size)}\"/></a>");
+    }
 
-        _text.Append("</a>");
+    private void Name(CandidateResult finding)
+    {
+        var (x, y, size) = PlaceOf(finding);
+        var name = finding == picture.Best ? TuneText.BestName(finding) : TuneText.Yours(picture.Plan);
+        var fits = x + size + NameWidth <= Width;
+        _text.Append($"<g class=\"named\"><circle cx=\"{Format(x)}\" cy=\"{Format(y)}\" ")
+            .Append($"r=\"{Format(size + 5)}\"/>");
+        AddText(fits ? x + size + 8 : x - size - 8, y + 4, fits ? "start" : "end", name);
+        _text.Append("</g>");
+    }
+
+    // Without a false death, the mark is at the upper bound of the rate.
+    private (double X, double Y, double Size) PlaceOf(CandidateResult finding)
+    {
+        var rate = finding.FalseDeaths.PerDay;
+        var size = Math.Clamp(3 + Math.Sqrt(finding.Bytes.Value) / 6, 4, 14);
+        return (X(finding.Detection.Percentile95), Y(rate.Value == 0 ? rate.High : rate.Value), size);
     }
 
     // A disc, a diamond or a cross, so that the verdict does not depend on color.
