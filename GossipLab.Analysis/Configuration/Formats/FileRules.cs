@@ -46,6 +46,11 @@ internal abstract class FileRules
     /// <summary>Returns whether the entrypoint of one of <see cref="Images"/> takes settings from variables.</summary>
     public virtual bool TakesVariables(string image) => VariableFile is not null;
 
+    /// <summary>Returns whether the flags in a variable of such an image reach the program.</summary>
+    /// <param name="image">One of <see cref="Images"/>.</param>
+    /// <param name="words">The command line of the container.</param>
+    public virtual bool PassesFlags(string image, List<string> words) => TakesVariables(image);
+
     /// <summary>Returns whether a variable can add flags, which override the files.</summary>
     /// <param name="image">One of <see cref="Images"/>, or empty for another.</param>
     /// <param name="arguments">The arguments of the program.</param>

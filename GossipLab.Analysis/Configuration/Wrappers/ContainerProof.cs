@@ -18,6 +18,7 @@ internal sealed partial class ContainerProof(
     private const int MaxContainers = 200;
     private const int MaxNamed = 6;
     private const string WithoutSettings = "the program starts without the settings that were read";
+    private const string UnusedVariable = "this command does not get the flags in its variable, so move them into it";
     private const string Remedy = "Check the file or the command line that the program gets, alone";
 
     // Commands whose effect on files is computed exactly, or that have none.
@@ -238,7 +239,7 @@ internal sealed partial class ContainerProof(
             return "another container can write the files of the program";
         }
 
-        var added = usesEntrypoint && _format.Files.TakesVariables(run.Image) ? run.AddedFlags : [];
+        var added = usesEntrypoint && _format.Files.PassesFlags(run.Image, run.Container.Words) ? run.AddedFlags : [];
         if (added.Any(word => word is ['"' or '\'', '-', ..]))
         {
             return "the quotes around the flags in a variable are part of its value, and reach the program";
@@ -255,7 +256,12 @@ internal sealed partial class ContainerProof(
             return off;
         }
 
-        return start.HasSettings || isJudged(syntax, arguments) ? null : WithoutSettings;
+        if (start.HasSettings || isJudged(syntax, arguments))
+        {
+            return null;
+        }
+
+        return isJudged(syntax, [.. run.AddedFlags]) ? $"{WithoutSettings}: {UnusedVariable}" : WithoutSettings;
     }
 
     private bool IsNamedAsMember(ContainerRun run) => NamedServices.Contains(run.Mounts.Entry.Key);

@@ -30,6 +30,10 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
         && (_main.Entries.Any(entry => entry.Key is "enabled" or "isDefault")
             || values.Entries.Any(entry => entry.Key is "promtail" or "fluent-bit" or "filebeat" or "grafana"));
 
+    // The chart "tempo", which runs a single binary, has these keys and no structuredConfig.
+    private bool IsOfSingleTempo => values.Named("tempoQuery").Any()
+        || (_main?.Entries.Any(entry => entry.Key is "retention" or "receivers") ?? false);
+
     // The component that runs the ingesters.
     private string Ingesters => values.ValueOf("deploymentMode") switch
     {
@@ -170,7 +174,7 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
         return (isTop ? [] : values.PathTo(place)) switch
         {
             [] when isTempo && values.Entries.Any(IsDistributed) => "tempo-distributed",
-            ["tempo", "structuredConfig"] => "tempo-distributed",
+            ["tempo", "structuredConfig"] when !IsOfSingleTempo => "tempo-distributed",
             ["mimir", "structuredConfig"] => "mimir-distributed",
             ["loki"] when found.Section is not null => "loki",
             ["loki", "structuredConfig"] => "loki or loki-distributed",

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration.Formats;
+using GossipLab.Analysis.Configuration.Syntax;
 
 namespace GossipLab.Analysis.Programs.Redis;
 
@@ -44,6 +45,20 @@ internal sealed partial class RedisFiles : FileRules
 
     // The scripts of all images but that of Redis append a variable such as REDIS_EXTRA_FLAGS.
     public override bool TakesVariables(string image) => image is not ("" or "redis");
+
+    // Bitnami adds them in run.sh, its default command. Valkey appends them to the command, where sh -c drops them.
+    public override bool PassesFlags(string image, List<string> words)
+    {
+        if (Bitnami.Contains(image))
+        {
+            return words is [] || Names("run.sh");
+        }
+
+        var hasShell = words.Exists(word => ShellCommand.NameOf(word) is "sh" or "bash");
+        return TakesVariables(image) && (!hasShell || Names("docker-entrypoint.sh"));
+
+        bool Names(string script) => words.Exists(word => word.Contains(script, StringComparison.Ordinal));
+    }
 
     public override bool MayGetFlags(string image, List<string> arguments, bool hasUnseenVariables) =>
         RedisFormat.Instance.CommandLine.ValuesOf(arguments) is null

@@ -305,6 +305,29 @@ public sealed class SettingsProofTests
         Assert.Equal(isGiven, DetectorOf($"services:\n  a:\n    image: valkey/valkey\n{variable}").Proof.IsGiven);
     }
 
+    // Sources: run.sh and entrypoint.sh in bitnami/containers, and docker-entrypoint.sh in valkey-io/valkey-container.
+    [Theory]
+    [InlineData("bitnami/redis-cluster", "REDIS", "redis-server --cluster-enabled yes", false)]
+    [InlineData("bitnami/redis-cluster", "REDIS", "/opt/bitnami/scripts/redis-cluster/run.sh", true)]
+    [InlineData("valkey/valkey", "VALKEY", "sh -c 'exec valkey-server --cluster-enabled yes'", false)]
+    [InlineData("valkey/valkey", "VALKEY", "valkey-server --cluster-enabled yes", true)]
+    public void Flags_in_a_variable_count_only_if_the_command_gets_them(
+        string image, string prefix, string command, bool isGiven)
+    {
+        var text = $"services:\n  a:\n    image: {image}\n    command: {command}\n    environment:\n"
+            + $"      {prefix}_EXTRA_FLAGS: --cluster-node-timeout 5000\n";
+
+        var proof = DetectorOf(text).Proof;
+
+        Assert.Equal(isGiven, proof.IsGiven);
+        Assert.Equal(isGiven, !proof.Text.Contains("does not get the flags in its variable"));
+    }
+
+    // Source: values.yaml of the chart "tempo" in grafana/helm-charts.
+    [Fact]
+    public void Values_of_the_single_binary_of_Tempo_do_not_pass_as_those_of_the_distributed_chart() => Assert.False(
+        ProofOf($"tempoQuery:\n  enabled: false\ntempo:\n  structuredConfig:\n    {Block}\n").IsGiven);
+
     [Fact]
     public void A_piece_of_HCL_without_quotes_is_refused_with_the_remedy()
     {
