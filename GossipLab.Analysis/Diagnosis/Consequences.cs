@@ -127,7 +127,7 @@ internal static class Consequences
         }
 
         if (facts.About(restart.Author, restart.At, restart.At + Soon)
-            .FirstOf(found => found.Kind == LogEventKind.AddressChanged) is { } change)
+            .FirstOf(found => found is { Kind: LogEventKind.AddressChanged, IsOfOldId: false }) is { } change)
         {
             var place = NewAddresses.DescribeChange(facts, change);
             yield return facts.Cite($"{name} returned at {place}.", found => found == change);

@@ -60,6 +60,7 @@ internal static class DataLosses
 
         warnings.AddRange(ofServers);
         warnings.AddRange(UnassignedSlots.DescribeLoss(facts));
+        warnings.AddRange(EmptiedSlots.DescribeLoss(facts));
         warnings.AddRange(DescribeLateCopies(facts, warnings));
         warnings.AddRange(DescribeTruncated(facts).TakeLast(MaxTold));
         return warnings;

@@ -85,7 +85,11 @@ internal static class FailedStores
         var last = errors[^1].At;
         var accepted = FindRepair(facts, member, last);
         var repair = IsOfLastElection(facts, accepted) ? null : accepted;
-        var isLasting = accepted is null && facts.End - last <= FindMaxPause(facts, errors)
+        var mayBeRepaired = facts.Log.RaftConnections.Any(found => found.At > last + SteppingDown
+                && !facts.Log.Members[found.Subject].HasFile)
+            || (facts.End - last > 3 * MaxRetries / 4 && EventIndex
+                .Within(facts.Log.Side.Of(LogEventKind.VoterRemoved), last + MaxRetries / 2, facts.End).Any());
+        var isLasting = accepted is null && !mayBeRepaired && facts.End - last <= FindMaxPause(facts, errors)
             && !facts.By(member, last, facts.End).Any(OwnLines.IsStartOrStop)
             && !facts.OutagesOf(member).Any(outage => outage.IsOpen && outage.From >= last);
         var isFull = errors.Exists(found => found.Line >= 0 && NoSpace.IsIn(facts.Log.Texts[found.Line]));

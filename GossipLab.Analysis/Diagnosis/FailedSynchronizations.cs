@@ -98,7 +98,7 @@ internal static class FailedSynchronizations
         };
         if (StrandedNodes.FindCallOfItself(facts, member, last) is not { } change)
         {
-            return cause;
+            return LoadFailures.WithUnknownFormat(facts, cause, last);
         }
 
         return cause with

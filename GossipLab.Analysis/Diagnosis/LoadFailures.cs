@@ -95,9 +95,21 @@ internal static class LoadFailures
             Period = new IncidentPeriod(from, restart?.At),
             For = [facts.Cite("It says so itself.", lines.Contains)],
         };
+        cause = WithUnknownFormat(facts, cause, first.At);
         return new Explanation(cause, found => lines.Contains(found)
             || (found.Subject == member && found.IsFailure && found.At >= outage?.From));
     }
+
+    /// <summary>Replaces the advice if the member of an incident has just met a format that it cannot read.</summary>
+    /// <remarks>Valkey 9.1.0 cannot read a snapshot of Redis 8.8.0, neither from a file nor from its primary.</remarks>
+    public static LikelyCause WithUnknownFormat(LogFacts facts, LikelyCause cause, TimeSpan at) => EventIndex
+        .Within(facts.Log.Side.Of(LogEventKind.SnapshotFormatUnknown), at - Ending, at + Ending)
+        .FirstOf(found => found.Author == cause.Members[0]) is not { } line ? cause : cause with
+        {
+            Advice = "The snapshot is not damaged: another program or a later version wrote it. Go back to that one. "
+                + "A start without the file does not help while the primary sends the same format.",
+            For = [new("It does not know the format.", facts.LinesOf([line])), .. cause.For],
+        };
 
     private static LikelyCause Join(LikelyCause end, LikelyCause failed) => end with
     {

@@ -464,4 +464,13 @@ public enum LogEventKind
 
     /// <summary>The author starts with the keys of its keyring file, and not with the configured one.</summary>
     KeyIgnored,
+
+    /// <summary>The author deletes its keys of a slot that another node has got.</summary>
+    SlotEmptied,
+
+    /// <summary>The author has sent the keys of some slots to the node that now has them.</summary>
+    SlotExported,
+
+    /// <summary>The author cannot read a snapshot, because another program or a later version wrote it.</summary>
+    SnapshotFormatUnknown,
 }

@@ -108,6 +108,11 @@ internal static class LoneLeaders
             ? AdviseOrder(facts, recovery, servers, down) : null;
     }
 
+    /// <summary>Returns whether a server leads alone since an election after a time. A tail can lack why.</summary>
+    public static bool LeadsSince(LogFacts facts, TimeSpan time) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
+        is [.., var alone] && alone.At > time && facts.Log.Members[alone.Author].First > alone.At - Starting
+        && FindEnd(facts, alone) is null && FindAddition(facts, alone) is null;
+
     /// <summary>Warns if the old voters have replaced such a server, and so its history.</summary>
     /// <remarks>They did in 3 of 4 runs in which they had held an election of their own before they ended.</remarks>
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) =>

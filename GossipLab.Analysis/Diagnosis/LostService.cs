@@ -423,8 +423,9 @@ internal static class LostService
         }
 
         var own = cause.Kind == FaultKind.Shutdown ? "" : $" {cause.Advice}";
-        return !WasElectedWithout(facts, ends) ? null : "A leader was elected although most servers are down. If that "
-            + "was a recovery with peers.json, do not start them with their old data: they can elect a second leader. "
+        var isWithout = WasElectedWithout(facts, ends) || LoneLeaders.LeadsSince(facts, cause.Period.From);
+        return !isWithout ? null : "A leader was elected although most servers are down. If that was a recovery with "
+            + "peers.json, do not start them with their old data: they can elect a second leader. "
             + $"Add the present log of each server that runs.{own}";
     }
 

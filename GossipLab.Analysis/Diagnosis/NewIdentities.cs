@@ -15,6 +15,10 @@ internal static class NewIdentities
         + "copy it and drop all keys. Copy the data files of that replica, start it if it is down, check INFO keyspace "
         + "there, and run CLUSTER FAILOVER FORCE there. Do the rest only after that.";
 
+    private const string RescueWithKeys = "If it was a primary and no replica has taken over, copy the data files of "
+        + "both: it has loaded keys. Then stop it, check INFO keyspace on its replica, and run CLUSTER FAILOVER FORCE "
+        + "there. Do the rest only after that.";
+
     private const string AfterCopy = "A replica has already copied it, and dropped its keys. If no other has taken "
         + "over, stop this node, and run CLUSTER FAILOVER FORCE on the replica with the most keys (INFO keyspace): "
         + "that brings back the slots, but not the keys that it lacks. Do the rest only after that.";
@@ -302,6 +306,8 @@ internal static class NewIdentities
             var owners when owners.TrueForAll(start => WipedShards.IsWiped(facts, start.Author)) =>
                 $"{AfterWipe} {Advice}",
             var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy} {Advice}",
+            var owners when owners.TrueForAll(start => FindWithKeys(facts).Contains(start.Author)) =>
+                $"{RescueWithKeys} {Advice}",
             _ => $"{Rescue} {Advice}",
         };
 
@@ -309,6 +315,7 @@ internal static class NewIdentities
         facts.Next(start.Author, LogEventKind.ReplicaConnected, start.At) is { } request
         && facts.Within(request.At, request.At + 2 * StartDuration).Any(load =>
             load.Kind == LogEventKind.LoadedNothing && load.Author != start.Author
+            && (StaleReplicas.FindPrimary(facts, load.Author, load.At) ?? start.Author) == start.Author
             && DataLosses.IsWarnedOf(facts, load.At));
 
     // A former member can take the place only of an id without a log, which can be its own old one.

@@ -366,9 +366,11 @@ internal static class OpenQuestions
             .Select(found => found.Author).Union(refutations.Select(one => one.Subject));
         if (accusers.Where(accuser => accuser != member).ToList() is [var only])
         {
+            var ownFault = facts.By(only).Any(found => found.Kind == LogEventKind.Refutation && found.Subject != member)
+                ? $"But others accused {facts.NameOf(only)} too, so look at that one first. " : "";
             return $"{name} refuted the accusations of {facts.NameOf(only)}, the last at {last}; no known line shows "
                 + "another accuser. Check the way between the two in both directions, their announced addresses, and "
-                + "their CPU. ";
+                + $"their CPU. {ownFault}";
         }
 
         return $"{name} refuted accusations, the last at {last}. So it ran, but its answers did not arrive in time, or "

@@ -182,7 +182,9 @@ internal static class RaftPort
         var last = FindLastRequest(facts, timeouts, timeouts[^1]);
 
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
-        var isOneWay = members.Length > 1 && timeouts.TrueForAll(one => one.Subject == timeouts[0].Subject);
+        var isOneWay = members.Length > 1 && EventIndex
+            .Within(EventIndex.AsArray(facts.Log.RaftTimeouts), timeouts[0].At, timeouts[^1].At)
+            .All(one => one.Subject == timeouts[0].Subject);
         var target = isOneWay ? $" All of them went to {facts.NameOf(timeouts[0].Subject)}." : "";
         target += DescribeFurtherVictims(facts, timeouts, last.At);
         var loss = FindLossOfLeadership(facts, members, timeouts[0]);

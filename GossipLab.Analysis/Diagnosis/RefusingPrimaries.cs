@@ -110,7 +110,9 @@ internal static class RefusingPrimaries
             || (end.EndedAt ?? FindOnset(facts, outage)) is not { } closed
             || facts.Authors.Any(author => MajorityLosses.WasUnavailable(facts.By(author), closed))
             || facts.Within(closed, flag.At - Moment)
-                .Any(found => MajorityLosses.IsRefusal(found) || found.Kind == LogEventKind.Resumed))
+                .Any(found => MajorityLosses.IsRefusal(found) || found.Kind == LogEventKind.Resumed)
+            || facts.Within(closed - MaxUntilFlag, flag.At)
+                .Any(found => found.Kind is LogEventKind.SlowScript or LogEventKind.ScriptKilled))
         {
             return null; // A verdict needs a majority, and a node that restarts waits for a whole timeout again.
         }

@@ -119,7 +119,9 @@ internal static class Removals
         var amended = cause with { For = [.. cause.For, told] };
 
         // A leader removes only servers by itself.
-        var isRetired = Consistency.IsEnd(cause) && facts.AreAllServersKnown && !facts.AllServers.Contains(member);
+        var isRetired = Consistency.IsEnd(cause) && facts.AreAllServersKnown && !facts.AllServers.Contains(member)
+            && !facts.About(member, cause.Period.From, removal.At)
+                .Any(found => found is { Kind: LogEventKind.Left, IsForced: false });
         return !isRetired ? amended : amended with
         {
             Title = $"{cause.Title} It was removed with force-leave at {facts.TimeOf(removal.At)}.",

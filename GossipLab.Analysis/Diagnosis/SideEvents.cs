@@ -28,6 +28,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.ReplicaMayBeAhead, LogEventKind.CopyDelayed, LogEventKind.CopySent, LogEventKind.FollowerEmpty,
         LogEventKind.HandedOver, LogEventKind.Pruned, LogEventKind.ReplicasAwaited, LogEventKind.SlotClaimed,
         LogEventKind.BindFailed, LogEventKind.NameLost, LogEventKind.PrimaryProtected, LogEventKind.KeyIgnored,
+        LogEventKind.SlotEmptied, LogEventKind.SlotExported, LogEventKind.SnapshotFormatUnknown,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

@@ -20,6 +20,13 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
     public static DataWarning Describe(LogFacts facts, List<SurvivingReplicas> shards)
     {
         var starts = shards.ConvertAll(shard => shard.Start);
+        if (shards is [var only] && only.FindLaterSnapshot(facts) is { } saved)
+        {
+            return new DataWarning(starts, $"{facts.NamesOf(only.Known)} had been shut down before "
+                + $"{facts.AuthorOf(only.Start)} saved a snapshot at {facts.TimeOf(saved.At)}. Unless that one has "
+                + "loaded an older file, a failover would only lose further writes.");
+        }
+
         var primaries = facts.NamesOf([.. starts.Select(start => start.Author).Order()]);
         int[] known = [.. shards.SelectMany(shard => shard.Known).Order()];
         var replicas = shards.Exists(shard => shard.Known.Count == 0)
@@ -34,6 +41,23 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
             + "client port of its primary, or it drops its keys. If INFO keyspace then shows them, run SAVE and copy "
             + "that file. CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since."
             + election) { HasRescue = true };
+    }
+
+    // The primary has saved all that its replicas can have, and has loaded keys from its disk.
+    private LogEvent? FindLaterSnapshot(LogFacts facts)
+    {
+        var saved = facts.Log.Side.Of(LogEventKind.Saved)
+            .LastOf(found => found.Author == Start.Author && found.At < Start.At);
+        var hasLoaded = facts.By(Start.Author, Start.At, facts.End)
+            .FirstOf(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing)
+            is { Kind: LogEventKind.LoadedKeys };
+        var isOnlyStart = !facts.By(Start.Author, TimeSpan.MinValue, Start.At)
+            .Any(found => found != Start && found.Kind == LogEventKind.Started && Known.Exists(IsAwayAt(found.At)));
+        return hasLoaded && isOnlyStart && saved is { } line && Known.Count > 0 && Known.TrueForAll(IsAwayAt(line.At))
+            ? saved : null;
+
+        Predicate<int> IsAwayAt(TimeSpan at) => member =>
+            OwnLines.FindFinalShutdown(facts, member) is not null && facts.Log.Members[member].Last < at - Moment;
     }
 
     private static SurvivingReplicas? Find(LogFacts facts, LogEvent start)

@@ -146,7 +146,8 @@ internal static class SwappedAddresses
 
         var own = facts.By(wait.Author, wait.At - 2 * Moment, wait.At + Together).ToList();
         var hasMoved = own.Exists(found => found.Kind == LogEventKind.AddressChanged)
-            && own.Exists(found => found.Kind == LogEventKind.Mentioned && found.At <= wait.At);
+            && own.Exists(found => found.Kind == LogEventKind.Mentioned && found.At <= wait.At)
+            && !facts.Within(wait.At - Together, wait.At + Moment).Any(found => found.Kind == LogEventKind.Identified);
         var next = own.SkipWhile(found => found.Kind != LogEventKind.Synchronized).FirstOf(found =>
             found.Kind is LogEventKind.Promoted or LogEventKind.PrimaryRefused or LogEventKind.FailoverRequested);
         return hasMoved && next is { Kind: LogEventKind.Promoted, IsForced: false } ? next : null;
