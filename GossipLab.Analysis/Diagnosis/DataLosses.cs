@@ -330,6 +330,17 @@ internal static class DataLosses
             && !facts.AllOutages.Any(outage => outage.IsOpen && outage.From <= turns[^1].At + 2 * MaxReconnect);
         var rescue = isOverwritten ? ""
             : $" If the old primary is still down, copy its files before you start it. {StaleReplicas.RescueOfHung}.";
+        if (!isOverwritten && turns.TrueForAll(won => LastCopies.HasStartedEmpty(facts, won.Author)))
+        {
+            return new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart "
+                + "without keys, and had not copied the primary since. So only the old primary can have the keys of "
+                + $"that shard, and it drops them when it returns.{rescue} Restore the shard from those files.")
+            {
+                Extent = LossExtent.PerhapsAll,
+                HasRescue = true,
+            };
+        }
+
         return new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart, "
             + "without having copied the primary since. Such a replica has only what was on its disk. Check "
             + $"INFO keyspace and recent keys.{rescue}") { HasRescue = !isOverwritten };

@@ -65,12 +65,15 @@ internal static class DemotedServers
         }
 
         var name = facts.NameOf(server);
+        var order = RaftMembers.FindTimesOutside(facts, server).Any(time => time.To >= facts.End)
+            ? " Raft has removed it, so if there is no leader, repair the other servers first." : "";
         return new LikelyCause(FaultKind.DemotedServer, [server])
         {
             Title = $"{name} had been a server, and was started as a client, which has no vote.",
             Advice = back is not null ? "It was started as a server again. Check that it is among the peers of Raft."
                 : $"If you did not intend that, set \"server\" in the configuration of {name}, and restart it. Stop "
-                    + "no other server before it votes again: writes need a majority of the servers.",
+                    + "no other server before it votes again: writes need a majority of the servers."
+                    + order,
             IsStated = true,
             From = start.At,
             To = start.At,

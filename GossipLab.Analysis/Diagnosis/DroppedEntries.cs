@@ -16,11 +16,29 @@ internal static class DroppedEntries
         where drop.Number >= MinSuspicious
         let restarted = FindRestarted(facts, drop)
         where RaftServers.HaveMajority(facts, restarted.Append(drop.Author)) && restarted.Length > 0
-        let bound = drop.Number == byte.MaxValue ? "at least " : ""
-        select new DataWarning(drop.At, $"Data may be lost: {facts.NameOf(drop.Author)} dropped {bound}{drop.Number} "
-            + $"entries of its Raft log at {facts.TimeOf(drop.At)}, after a restart of {facts.NamesOf(restarted)}. "
-            + "That is harmless if they were never acknowledged, but not if a restart was with old data or none. "
-            + "Check the latest keys.")).TakeLast(1);
+        select Describe(facts, drop, restarted)).TakeLast(1);
+
+    private static DataWarning Describe(LogFacts facts, LogEvent drop, int[] restarted)
+    {
+        var bound = drop.Number == byte.MaxValue ? "at least " : "";
+        var start = $"Data may be lost: {facts.NameOf(drop.Author)} dropped {bound}{drop.Number} entries of its Raft "
+            + $"log at {facts.TimeOf(drop.At)}, after a restart of {facts.NamesOf(restarted)}.";
+        if (facts.Log.Side.Of(LogEventKind.ElectedAlone).LastOf(one => one.At < drop.At) is not { } alone
+            || !restarted.Contains(alone.Author)
+            || facts.Next(alone.Author, LogEventKind.Started, alone.At) is not null)
+        {
+            return new DataWarning(drop.At, $"{start} That is harmless if they were never acknowledged, but not if a "
+                + "restart was with old data or none. Check the latest keys.");
+        }
+
+        var name = facts.NameOf(alone.Author);
+        return new DataWarning(drop.At, $"{start} {name} had elected itself as the only voter at "
+            + $"{facts.TimeOf(alone.At)}, so its history can have replaced all that the cluster had. Check old keys "
+            + $"too, and restore a snapshot if they are gone. Turn off \"bootstrap\" on {name} if it is set.")
+        {
+            Extent = LossExtent.PerhapsAll,
+        };
+    }
 
     // The other servers that have restarted since the author last knew a leader.
     private static int[] FindRestarted(LogFacts facts, LogEvent drop)

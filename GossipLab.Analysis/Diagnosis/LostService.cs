@@ -189,7 +189,8 @@ internal static class LostService
         {
             not { Kind: FaultKind.Shutdown, Period.Until: null } => cause,
             _ when unserved.Length > 0 => cause with { Advice = $"{start} {cause.Advice}" },
-            { Members: [var member] } when IsOnlyPrevention() && WasReplaced(member) =>
+            { Members: [var member] } when IsOnlyPrevention() && WasReplaced(member)
+                && facts.DataWarnings.TrueForAll(loss => loss.Extent == LossExtent.Writes) =>
                 cause with { Advice = $"Unless it is meant to be gone, copy its files and start it. {cause.Advice}" },
             _ => cause,
         };

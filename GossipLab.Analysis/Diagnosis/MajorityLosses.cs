@@ -58,6 +58,18 @@ internal static class MajorityLosses
         return 2 * earlier.Except(refusal.Members).Count() > facts.Authors.Count;
     }
 
+    /// <summary>Says where to look if one node goes on to refuse, while most others serve again.</summary>
+    /// <remarks>Redis 8.8.0 did so while it imported a slot from the primary that was replaced.</remarks>
+    public static IEnumerable<string> DescribeOwnView(LogFacts facts, int[] refusing) =>
+        from member in refusing
+        let refusal = facts.By(member).Last(IsRefusal)
+        where refusing.Length == 1 && refusal.Kind == LogEventKind.Unavailable
+        where facts.Within(refusal.At, facts.End).Any(found => found.Kind == LogEventKind.Promoted)
+        where 2 * facts.Authors.Count(other => facts.Next(other, LogEventKind.Available, refusal.At) is not null)
+            > facts.Authors.Count
+        select $"The others served again after a failover. If {facts.NameOf(member)} still refuses, look in "
+            + "CLUSTER NODES there for a slot that it was importing, for noaddr, and for nodes that only it misses.";
+
     /// <summary>Returns whether nodes have missed the majority, and each of them has served since.</summary>
     public static bool IsRegained(LogFacts facts)
     {

@@ -51,7 +51,7 @@ internal static class ReplicationPeers
     public static int? FindAsked(LogFacts facts, LogEvent request)
     {
         var address = facts.AddressOf(request);
-        var known = FindFollowedMove(facts, request) ?? facts.NodeAt(address);
+        var known = FindJustMoved(facts, request) ?? FindFollowedMove(facts, request) ?? facts.NodeAt(address);
         return known ?? facts.Within(request.At - Moment, request.At + Moment)
             .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected && HadAddress(found.Author))?.Author
             ?? FindAt(facts, address, request);
@@ -248,6 +248,13 @@ internal static class ReplicationPeers
 
         static bool IsAttempt(LogEvent found) => found.Kind == LogEventKind.Following;
     }
+
+    // Two nodes can swap their addresses. A replica turns to the new one of its primary as soon as it learns it.
+    private static int? FindJustMoved(LogFacts facts, LogEvent request) => facts
+        .By(request.Author, request.At - Moment / 10, request.At).TakeWhile(found => found != request).LastOrNull()
+        is { Kind: LogEventKind.AddressChanged } move && move.Address == request.Address
+        && move.Subject != request.Author && facts.TakenAddresses.TrueForAll(one => one.Change != move)
+            ? move.Subject : null;
 
     // The node that had this address before can be down, and still be known by it.
     private static int? FindFollowedMove(LogFacts facts, LogEvent request)

@@ -17,6 +17,15 @@ internal static class UnprovedEnds
             return incident with { Period = incident.Period with { Until = null, LastSeen = incident.To } };
         }
 
+        // A member that joins over its own connections still gets no answer to its pings.
+        if (incident is { Kind: FaultKind.WrongAddress, Members: [var member], Period.Until: { } joined }
+            && facts.By(member, joined, facts.End).TakeWhile(found => !OwnLines.IsStartOrStop(found))
+                .LastOf(found => found.Kind == LogEventKind.OnlyTcpAnswered) is { } answer
+            && facts.End - answer.At <= StoppedProcesses.Ending)
+        {
+            return incident with { Period = incident.Period with { Until = null, LastSeen = answer.At } };
+        }
+
         if (incident is not { Kind: FaultKind.Partition or FaultKind.SendRefused, Period.Until: { } until }
             || !facts.Log.Program.ReportsProbes || !incident.Members.All(one => StaysOut(one) || StillMisses(one)))
         {

@@ -206,14 +206,20 @@ internal static class WrongAddresses
         var news = facts.About(member, change.At + ProbesToFail * facts.ProbeInterval / 2, until);
         var isAtOldAddress = listedAt is null && !news.Any(IsMissed)
             && facts.About(member, change.At, until).Any(found => found.Kind == LogEventKind.AddressConflict);
-        if (!(isMissedAtOnce || isAtOldAddress) || !ReachesOnlyOutward(facts, member, change.At, until))
+
+        // The logs end before the others can have missed it there.
+        var isJustListed = answer.At > listedAt && facts.End - listedAt < ProbesToFail * facts.ProbeInterval / 2;
+        if (!(isMissedAtOnce || isAtOldAddress || isJustListed) || !ReachesOnlyOutward(facts, member, change.At, until))
         {
             return null;
         }
 
-        var result = isAtOldAddress
-            ? "the answers to its pings do not arrive. The others still list its old address"
-            : "the others get no answer, neither over UDP nor over TCP";
+        var result = (isAtOldAddress, isMissedAtOnce) switch
+        {
+            (true, _) => "the answers to its pings do not arrive. The others still list its old address",
+            (_, true) => "the others get no answer, neither over UDP nor over TCP",
+            _ => "the answers to its pings do not arrive",
+        };
         var title = $"{facts.NameOf(member)} announces the new address {LogAddress.Host(facts.AddressOf(change))}, "
             + $"where {result}.";
         return Describe(facts, [member], title, CheckAddress, found => found.At <= until

@@ -82,6 +82,56 @@ public sealed class CoincidenceTests
     public void A_leave_that_one_member_learns_late_was_not_forced() => Assert.DoesNotContain(
         Of("consul-late-leave-is-logged-as-forced").Causes, one => one.Title.Contains("with force-leave"));
 
+    // n2 announces 172.17.0.2 until the end. The logs end 0 and 2 s after the others have accepted that address.
+    [Theory]
+    [InlineData("consul-logs-end-as-a-wrong-address-is-accepted")]
+    [InlineData("consul-logs-end-after-a-wrong-address-is-accepted")]
+    public void A_join_at_a_wrong_address_is_no_repair(string recording)
+    {
+        var incident = Assert.Single(Of(recording).Causes, one => one.Kind == FaultKind.WrongAddress);
+
+        Assert.Equal(IncidentStatus.Unknown, incident.Period.Status);
+    }
+
+    // n1 is wiped, elects itself in bootstrap mode, and is joined again.
+    [Fact]
+    public void Entries_that_a_lone_voter_has_replaced_can_be_all_data() => Assert.Contains(
+        "can have replaced all that the cluster had",
+        Assert.Single(Of("consul-wiped-bootstrap-server-overwrites-the-others").DataWarnings));
+
+    // n2 and then n3 are started as clients. Only n3 is still a voter.
+    [Fact]
+    public void A_former_server_that_Raft_has_removed_is_repaired_last()
+    {
+        var causes = Of("consul-two-servers-return-as-clients").Causes;
+
+        Assert.StartsWith("n2 had been", Assert.Single(causes, one => one.Advice.Contains("servers first")).Title);
+    }
+
+    // With cluster-replica-validity-factor 0. A start of n1 then dropped the only copy of 500 keys.
+    [Fact]
+    public void The_primary_of_an_empty_successor_is_not_just_started()
+    {
+        var diagnosis = Of("redis-empty-replica-replaces-a-stopped-primary");
+
+        Assert.Contains(diagnosis.DataWarnings, warning => warning.Contains("only the old primary can have the keys"));
+        Assert.DoesNotContain("start it", diagnosis.OngoingFirst[0].Advice);
+    }
+
+    // n2 was importing a slot from n1, and refuses commands until n1 is back.
+    [Fact]
+    public void A_node_that_refuses_alone_after_a_failover_is_looked_at_first() =>
+        Assert.Contains("a slot that it was importing", Of("redis-primary-is-killed-during-a-migration").State?.Text);
+
+    // n5 follows n2, which now has the address of n1.
+    [Fact]
+    public void A_replica_follows_its_primary_to_the_former_address_of_another()
+    {
+        var roles = Of("redis-replicas-follow-primaries-that-swap").State!.Roles;
+
+        Assert.Single(roles, member => member.Role == "replica of n2");
+    }
+
     // Half of all packets to n1 are dropped.
     [Fact]
     public void An_accuser_that_others_accuse_too_is_looked_at_first() =>
