@@ -1,139 +1,156 @@
-using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
-/// <summary>
-/// Lines that look like those of a known fault, and have another reason that the logs show too. Recorded from Consul
-/// 1.7.3, Redis 8.8.0 and Valkey 9.1.0.
-/// </summary>
+/// <summary>Faults that follow each other within seconds, from Consul 1.7.3 and Redis 8.8.0.</summary>
 public sealed class CoincidenceTests
 {
-    // CLUSTER SETSLOT NODE ran on the target first, and 1,000 keys were gone.
-    [Fact]
-    public void A_primary_that_deletes_the_keys_of_a_slot_is_not_healthy()
-    {
-        var diagnosis = Of("valkey-slot-is-assigned-before-its-keys-move");
+    // s2 and c1 each lose their link at 12:58:11. The leader s1 is frozen at 12:58:36, and restarted at 13:00:11.
+    private const string Hang = "consul-leader-hangs-and-is-killed-beside-two-lost-links";
 
-        Assert.NotEqual(DiagnosisVerdict.Healthy, diagnosis.Verdict);
-        Assert.Contains("n1 deleted its keys of 1 slot", Assert.Single(diagnosis.DataWarnings));
+    [Fact]
+    public void There_is_no_leader_from_the_time_at_which_most_servers_find_none()
+    {
+        var vacancy = Assert.Single(Of(Hang).TimesWithoutLeader);
+
+        Assert.Equal(87, (int)(vacancy.Until!.Value - vacancy.From).TotalSeconds);
     }
 
-    // The source writes the same line, and the target has the key.
     [Fact]
-    public void Keys_that_are_deleted_after_their_migration_are_not_lost() =>
-        Assert.Empty(Of("valkey-slots-are-migrated-atomically").DataWarnings);
+    public void Members_that_miss_each_other_behind_a_cut_may_each_have_lost_their_link() => Assert.Contains(
+        Of(Hang).Causes, cause => cause.Title.Contains("s2 also missed c1, which still ran", StringComparison.Ordinal));
 
-    // n4 ended with 1,000 keys. n1 saved 1,500, was killed, and came back with them.
+    // s2 is cut off, and three keys are written. s1 and s3 are killed, and s3 returns empty. The keys are gone.
     [Fact]
-    public void No_failover_is_offered_to_a_replica_that_is_older_than_the_snapshot()
-    {
-        var warnings = string.Join(' ', Of("redis-primary-saves-after-its-replica-has-ended").DataWarnings);
+    public void A_server_without_a_state_can_elect_one_that_lacks_writes() => Assert.StartsWith(
+        "Data may be lost: s2 had been away, and was elected at 13:11:27",
+        Assert.Single(Of("consul-stale-server-is-elected-by-a-wiped-one").DataWarnings));
 
-        Assert.Contains("n4 had been shut down before n1 saved a snapshot", warnings);
-        Assert.DoesNotContain("FORCE", warnings);
-    }
-
-    // n2 loses only its nodes.conf. The empty copy is that of n1, whose append-only file was cut.
+    // A planned failover and restart keep all keys. 10 s later, all nodes are killed, and start empty.
     [Fact]
-    public void The_empty_copy_of_another_shard_is_not_that_of_a_node_with_a_new_id() => Assert.DoesNotContain(
-        "A replica has already copied it", Of("redis-power-loss-hits-two-shards").OngoingFirst[0].Advice);
+    public void Planned_work_is_not_blamed_for_the_loss_in_a_later_crash() =>
+        Assert.Contains("1 requested failover. That is no fault.", Of("redis-crash-seconds-after-maintenance").Summary);
 
-    // n4 is switched from Redis to Valkey. Without its file, it fails on each copy of its primary.
+    // All servers are stopped. s1 and s3 start with folders that are 10 s old, and 39 keys are gone.
     [Fact]
-    public void A_snapshot_of_another_program_is_not_damaged() => Assert.Equal(2,
-        Of("valkey-replica-of-redis-cannot-read-its-snapshots").Causes
-            .Count(one => one.Advice.Contains("another program or a later version wrote it")));
+    public void Many_entries_that_restarted_servers_overwrite_may_be_lost_writes() => Assert.StartsWith(
+        "Data may be lost: s2 dropped 40 entries of its Raft log at 13:46:27, after a restart of s1 and s3.",
+        Assert.Single(Of("consul-two-servers-start-with-old-data").DataWarnings));
 
-    // n1 runs a script while n2 is killed, so no majority flags n2 for 27 s.
-    [Fact]
-    public void A_flag_that_a_script_has_delayed_shows_no_firewall() =>
-        Assert.DoesNotContain(Of("redis-script-delays-a-flag").Causes, one => one.Title.Contains("firewall"));
-
-    // All six are killed, and start at the same addresses. n2 has lost its nodes.conf.
-    [Fact]
-    public void A_new_id_at_the_same_address_is_no_move() =>
-        Assert.DoesNotContain(Of("valkey-power-loss-takes-one-id").Causes, one => one.Kind == FaultKind.OldAddresses);
-
-    // n1 was recovered with peers.json. Each log has 10 lines.
-    [Fact]
-    public void Old_servers_are_not_just_started_beside_a_lone_voter() => Assert.Contains(
-        "do not start them with their old data",
-        Assert.Single(Of("consul-tails-begin-with-the-election-of-a-lone-voter").Causes).Advice);
-
-    // The space was freed. The leader then replicates to an address that no line names, or removes a server.
     [Theory]
-    [InlineData("consul-tails-end-with-the-repair-of-a-disk")]
-    [InlineData("consul-tails-with-a-removal-after-a-full-disk")]
-    public void A_full_disk_is_only_last_seen_if_Raft_has_gone_on_since(string recording)
-    {
-        var disk = Assert.Single(Of(recording).Causes, one => one.Kind == FaultKind.DiskWriteFailed);
+    [InlineData("consul-frozen-leader-wakes-up")]
+    [InlineData("consul-all-servers-are-killed-beside-busy-clients")]
+    public void The_last_entries_of_an_old_leader_are_no_loss(string recording) =>
+        Assert.Empty(Of(recording).DataWarnings);
 
-        Assert.Equal(IncidentStatus.Unknown, disk.Period.Status);
+    [Fact]
+    public void A_kill_seconds_after_a_planned_restart_is_an_incident_of_its_own() => Assert.Contains(
+        "c1 restarted, with no shutdown in the logs", Of("consul-client-is-killed-just-after-a-restart").Summary);
+
+    // The link of s1 and s2 is cut until 13:39:23, and port 8300 of s1 is blocked from 13:39:43 on. Then UDP of c2 is
+    // blocked, and c2 is killed at 13:41:09.
+    [Fact]
+    public void An_election_divides_failed_requests_and_only_an_answer_shows_that_TCP_is_open()
+    {
+        var diagnosis = Of("consul-cut-link-then-blocked-ports");
+
+        var times = diagnosis.Incidents.Select(diagnosis.Describe).ToList();
+
+        Assert.Contains("noticed at 13:39:46, last seen at 13:40:41, not known to be over", times);
+        Assert.Contains("noticed at 13:40:51, last seen at 13:41:10, not known to be over", times);
     }
 
-    // Port 8300 is blocked on all servers. The tails do not tie every address to a name.
     [Fact]
-    public void Timeouts_to_several_servers_did_not_all_go_to_one() => Assert.DoesNotContain(
-        Of("consul-tails-of-three-blocked-ports").Causes, one => one.Title.Contains("All of them went to"));
+    public void A_flag_that_is_younger_than_the_others_does_not_point_to_the_network() => Assert.Contains(
+        "but not n4. A flag on a primary is kept for twice", Of("redis-restarted-replica-flags-late").State!.Text);
 
-    // The leave of n5 times out. n3 learns of it after it has listed n5 as failed.
     [Fact]
-    public void A_leave_that_one_member_learns_late_was_not_forced() => Assert.DoesNotContain(
-        Of("consul-late-leave-is-logged-as-forced").Causes, one => one.Title.Contains("with force-leave"));
+    public void A_full_disk_no_longer_stops_writes_after_a_failover()
+    {
+        var diagnosis = Of("redis-failover-from-a-full-disk");
 
-    // n2 announces 172.17.0.2 until the end. The logs end 0 and 2 s after the others have accepted that address.
+        Assert.EndsWith("so writes may fail there after a failover.", diagnosis.State!.Headline);
+        Assert.Contains("It was a replica from 13:39:25 on", Assert.Single(diagnosis.Interruptions).Text);
+    }
+
+    // One shard loses keys at 14:07:36. Later n2 takes 100 writes that n5 does not get, and is killed.
+    [Fact]
+    public void A_loss_in_one_shard_does_not_hide_the_risk_in_another()
+    {
+        var diagnosis = Of("redis-two-shards-lose-writes-in-turn");
+
+        Assert.Contains(diagnosis.Notes, note => note.StartsWith("Writes that had not reached n5"));
+        Assert.Contains("copy its files before it runs again", diagnosis.OngoingFirst[0].Advice);
+    }
+
+    // n3 is still cut off when n1 and n4 are divided from n2 and n3.
+    [Fact]
+    public void A_member_that_only_the_smaller_side_misses_and_that_misses_it_has_a_side() => Assert.Contains(
+        "n2 on one side, n1 and n4 on the other.", Of("consul-partition-begins-during-a-cut").Summary);
+
+    // n3 and the client n5 are cut off, and n3 is killed. n1 leads all the time.
+    [Fact]
+    public void A_leader_that_writes_on_is_not_drawn_as_missing_because_a_client_lists_all_servers() =>
+        Assert.Empty(Of("consul-cut-off-client-lists-all-servers").TimesWithoutLeader);
+
+    // Two recordings of the same names, half an hour apart.
+    [Fact]
+    public void One_loss_of_the_servers_does_not_hide_another()
+    {
+        var first = LinesOf("sequences/consul-stale-server-is-elected-by-a-wiped-one");
+        var second = LinesOf("sequences/consul-two-servers-start-with-old-data");
+
+        var warnings = Diagnose(TextOf(first.Concat(second))).DataWarnings;
+
+        Assert.Contains(warnings, warning => warning.Contains("s2 had been away", StringComparison.Ordinal));
+        Assert.Contains(warnings, warning => warning.Contains("13:4", StringComparison.Ordinal));
+    }
+
+    // The port is closed for c1 at 14:03:49, under load.
+    [Fact]
+    public void Hundreds_of_failed_requests_are_dated_by_the_first() => Assert.Contains(
+        Of("consul-busy-client-is-refused").Interruptions, one => one.Text.Contains("failed between 14:03:50 and"));
+
+    // n2 starts with 83 of 301 keys.
+    [Fact]
+    public void A_primary_with_a_truncated_append_only_file_may_have_lost_writes() => Assert.StartsWith(
+        "Data may be lost: n2 found the end of its append-only file missing",
+        Assert.Single(Of("redis-append-only-file-is-truncated").DataWarnings));
+
+    [Fact]
+    public void A_replica_that_is_killed_in_an_outage_of_all_does_not_prolong_it()
+    {
+        var outage = Of("redis-replica-is-killed-in-a-cut-of-all").Incidents.Single(one => one.Members.Count == 6);
+
+        Assert.EndsWith("until 14:09:49 at the latest, now over", outage.Period.ToString());
+    }
+
+    [Fact]
+    public void A_replica_that_asks_for_votes_after_its_copy_is_said_to_do_so() => Assert.Contains(
+        "it waited for votes until 14:07:51 at least", Of("valkey-old-primary-asks-for-votes-after-its-copy").Summary);
+
+    [Fact]
+    public void A_restarted_replica_that_cannot_take_over_is_not_said_to_have_old_data() => Assert.Contains(
+        "redis-5 did not take over from its primary: it had not replicated since its own start.",
+        Of("valkey-taken-over-late").Summary);
+
+    // s1 is frozen three times, killed, started at 17:01:49, and killed again a second later.
     [Theory]
-    [InlineData("consul-logs-end-as-a-wrong-address-is-accepted")]
-    [InlineData("consul-logs-end-after-a-wrong-address-is-accepted")]
-    public void A_join_at_a_wrong_address_is_no_repair(string recording)
-    {
-        var incident = Assert.Single(Of(recording).Causes, one => one.Kind == FaultKind.WrongAddress);
+    [InlineData("s1 stopped.")]
+    [InlineData("The process of s1 was frozen 3 times")]
+    public void A_restart_hides_neither_the_next_crash_nor_earlier_freezes(string title) => Assert.Contains(
+        Of("consul-server-ends-a-second-after-its-start").Causes,
+        cause => cause.Title.StartsWith(title, StringComparison.Ordinal));
 
-        Assert.Equal(IncidentStatus.Unknown, incident.Period.Status);
-    }
-
-    // n1 is wiped, elects itself in bootstrap mode, and is joined again.
+    // n5 wins an election, hands the slots back, and has to wait when its primary fails again.
     [Fact]
-    public void Entries_that_a_lone_voter_has_replaced_can_be_all_data() => Assert.Contains(
-        "can have replaced all that the cluster had",
-        Assert.Single(Of("consul-wiped-bootstrap-server-overwrites-the-others").DataWarnings));
+    public void A_replica_can_have_to_wait_after_an_election_that_it_has_won() => Assert.EndsWith(
+        "it had to wait after its attempt in an earlier failover.",
+        Of("redis-primary-fails-after-a-failback").Causes.Single(one => one.Title.StartsWith("n5 did not")).Title);
 
-    // n2 and then n3 are started as clients. Only n3 is still a voter.
+    // All servers are killed a second before c2 starts.
     [Fact]
-    public void A_former_server_that_Raft_has_removed_is_repaired_last()
-    {
-        var causes = Of("consul-two-servers-return-as-clients").Causes;
-
-        Assert.StartsWith("n2 had been", Assert.Single(causes, one => one.Advice.Contains("servers first")).Title);
-    }
-
-    // With cluster-replica-validity-factor 0. A start of n1 then dropped the only copy of 500 keys.
-    [Fact]
-    public void The_primary_of_an_empty_successor_is_not_just_started()
-    {
-        var diagnosis = Of("redis-empty-replica-replaces-a-stopped-primary");
-
-        Assert.Contains(diagnosis.DataWarnings, warning => warning.Contains("only the old primary can have the keys"));
-        Assert.DoesNotContain("start it", diagnosis.OngoingFirst[0].Advice);
-    }
-
-    // n2 was importing a slot from n1, and refuses commands until n1 is back.
-    [Fact]
-    public void A_node_that_refuses_alone_after_a_failover_is_looked_at_first() =>
-        Assert.Contains("a slot that it was importing", Of("redis-primary-is-killed-during-a-migration").State?.Text);
-
-    // n5 follows n2, which now has the address of n1.
-    [Fact]
-    public void A_replica_follows_its_primary_to_the_former_address_of_another()
-    {
-        var roles = Of("redis-replicas-follow-primaries-that-swap").State!.Roles;
-
-        Assert.Single(roles, member => member.Role == "replica of n2");
-    }
-
-    // Half of all packets to n1 are dropped.
-    [Fact]
-    public void An_accuser_that_others_accuse_too_is_looked_at_first() =>
-        Assert.Contains("others accused n1 too", Of("consul-leader-loses-half-of-its-packets").Summary);
+    public void A_join_that_fails_as_its_contacts_end_is_no_fault_of_its_own() => Assert.DoesNotContain(
+        Of("consul-client-starts-as-all-servers-end").Incidents,
+        one => one.Title.Contains("could not join"));
 }
