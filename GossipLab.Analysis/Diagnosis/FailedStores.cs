@@ -85,11 +85,8 @@ internal static class FailedStores
         var last = errors[^1].At;
         var accepted = FindRepair(facts, member, last);
         var repair = IsOfLastElection(facts, accepted) ? null : accepted;
-        var mayBeRepaired = facts.Log.RaftConnections.Any(found => found.At > last + SteppingDown
-                && !facts.Log.Members[found.Subject].HasFile)
-            || (facts.End - last > 3 * MaxRetries / 4 && EventIndex
-                .Within(facts.Log.Side.Of(LogEventKind.VoterRemoved), last + MaxRetries / 2, facts.End).Any());
-        var isLasting = accepted is null && !mayBeRepaired && facts.End - last <= FindMaxPause(facts, errors)
+        var isLasting = accepted is null && !HasRaftGoneOn(facts, last)
+            && facts.End - last <= FindMaxPause(facts, errors)
             && !facts.By(member, last, facts.End).Any(OwnLines.IsStartOrStop)
             && !facts.OutagesOf(member).Any(outage => outage.IsOpen && outage.From >= last);
         var isFull = errors.Exists(found => found.Line >= 0 && NoSpace.IsIn(facts.Log.Texts[found.Line]));
@@ -117,6 +114,16 @@ internal static class FailedStores
             },
             For = [new("It says so itself.", facts.LinesOf(errors))],
         };
+    }
+
+    // In tails, the leader replicates to an address that no line names, or changes the voters after the errors stop.
+    private static bool HasRaftGoneOn(LogFacts facts, TimeSpan lastError)
+    {
+        var hasReachedUnnamed = facts.Log.RaftConnections
+            .Any(found => found.At > lastError + SteppingDown && !facts.Log.Members[found.Subject].HasFile);
+        var removals = EventIndex
+            .Within(facts.Log.Side.Of(LogEventKind.VoterRemoved), lastError + MaxRetries / 2, facts.End);
+        return hasReachedUnnamed || (facts.End - lastError > 3 * MaxRetries / 4 && removals.Any());
     }
 
     // The line that shows a repair is in the log of the leader, whose tail can lack it. But the errors then stop.

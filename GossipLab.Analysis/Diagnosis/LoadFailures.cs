@@ -106,8 +106,8 @@ internal static class LoadFailures
         .Within(facts.Log.Side.Of(LogEventKind.SnapshotFormatUnknown), at - Ending, at + Ending)
         .FirstOf(found => found.Author == cause.Members[0]) is not { } line ? cause : cause with
         {
-            Advice = "The snapshot is not damaged: another program or a later version wrote it. Go back to that one. "
-                + "A start without the file does not help while the primary sends the same format.",
+            Advice = "The snapshot has an unknown format: another program or a later version wrote it. Go back to "
+                + "that one. A start without the file does not help while the primary sends the same format.",
             For = [new("It does not know the format.", facts.LinesOf([line])), .. cause.For],
         };
 

@@ -23,8 +23,8 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         if (shards is [var only] && only.FindLaterSnapshot(facts) is { } saved)
         {
             return new DataWarning(starts, $"{facts.NamesOf(only.Known)} had been shut down before "
-                + $"{facts.AuthorOf(only.Start)} saved a snapshot at {facts.TimeOf(saved.At)}. Unless that one has "
-                + "loaded an older file, a failover would only lose further writes.");
+                + $"{facts.AuthorOf(only.Start)} saved a snapshot at {facts.TimeOf(saved.At)}. Unless the primary "
+                + "has loaded an older file, a failover would only lose further writes.");
         }
 
         var primaries = facts.NamesOf([.. starts.Select(start => start.Author).Order()]);

@@ -41,7 +41,7 @@ public sealed class LookalikeTests
 
     // n4 is switched from Redis to Valkey. Without its file, it fails on each copy of its primary.
     [Fact]
-    public void A_snapshot_of_another_program_is_not_damaged() => Assert.Equal(2,
+    public void A_snapshot_of_another_program_is_not_taken_for_a_damaged_one() => Assert.Equal(2,
         Of("valkey-replica-of-redis-cannot-read-its-snapshots").Causes
             .Count(one => one.Advice.Contains("another program or a later version wrote it")));
 
