@@ -261,7 +261,7 @@ internal static class AbsenceSentences
     {
         var latest = log.Since.At + MaxDetection;
         var mayHaveMoved = log.Kind == Absence.NotRejoined && facts.About(id, TimeSpan.MinValue, latest).Any();
-        return !mayHaveMoved && facts.AddressOfNode(id) is { } address
+        return !mayHaveMoved && facts.Addresses.Of(id) is { } address
             && ReplicationPeers.HasOtherHost(facts.Log, facts.By(log.Member), address);
     }
 

@@ -126,8 +126,11 @@ internal static class Consequences
                 + "take over meanwhile.", found => found == loss);
         }
 
+        // A node that finds itself at the old address of another can report that one as new there.
         if (facts.About(restart.Author, restart.At, restart.At + Soon)
-            .FirstOf(found => found is { Kind: LogEventKind.AddressChanged, IsOfOldId: false }) is { } change)
+            .Where(found => found is { Kind: LogEventKind.AddressChanged, IsOfOldId: false })
+            .OrderBy(found => facts.Addresses.NodeAt(facts.AddressOf(found), found.At) is { } owner
+                && owner != restart.Author).FirstOrNull() is { } change)
         {
             var place = NewAddresses.DescribeChange(facts, change);
             yield return facts.Cite($"{name} returned at {place}.", found => found == change);

@@ -15,11 +15,10 @@ internal static class DemotedServers
     /// <remarks>A client is in no second pool, so that incident also explains its failure there.</remarks>
     public static void AddTo(LogFacts facts, List<LikelyCause> causes)
     {
-        foreach (var demotion in facts.Servers.Select(server => FindOf(facts, server)).OfType<LikelyCause>())
+        var demotions = facts.Servers.Select(server => FindOf(facts, server)).OfType<LikelyCause>().ToList();
+        foreach (var demotion in demotions)
         {
-            var results = causes.FindAll(cause => cause.Kind == FaultKind.SecondPool
-                && cause.Members.SequenceEqual(demotion.Members)
-                && cause.From >= demotion.From - Restart && !(cause.From > demotion.Period.Until));
+            var results = causes.FindAll(cause => cause.Kind == FaultKind.SecondPool && IsResult(cause, demotion));
             causes.RemoveAll(results.Contains);
             causes.Add(demotion with
             {
@@ -28,6 +27,14 @@ internal static class DemotedServers
                 Outages = [.. results.SelectMany(result => result.Outages)],
             });
         }
+
+        bool IsResult(LikelyCause cause, LikelyCause demotion) => cause.Members.SequenceEqual(demotion.Members)
+            ? IsDuring(cause, demotion)
+            : cause.Members.Contains(demotion.Members[0]) && cause.Problems.All(problem => demotions
+                .Exists(one => one.Members[0] == problem.Subject && IsDuring(cause, one)));
+
+        static bool IsDuring(LikelyCause cause, LikelyCause demotion) => !(cause.From > demotion.Period.Until)
+            && (cause.From >= demotion.From - Restart || demotion.Period.Basis == TimeBasis.Open);
     }
 
     /// <summary>Returns a sentence if some are still clients at the end of the logs; otherwise null.</summary>
@@ -48,6 +55,12 @@ internal static class DemotedServers
     {
         // Only a server joins the second pool.
         var asClient = facts.By(server).Where(found => IsStartOfClient(facts.Log, found)).ToList();
+        var hasStart = asClient.Count > 0;
+        if (!hasStart && FindLineOfClient(facts, server) is { } line)
+        {
+            asClient.Add(line);
+        }
+
         if (asClient.Count == 0)
         {
             return null;
@@ -65,6 +78,7 @@ internal static class DemotedServers
         }
 
         var name = facts.NameOf(server);
+        var period = new IncidentPeriod(start.At, back?.At);
         var order = RaftMembers.FindTimesOutside(facts, server).Any(time => time.To >= facts.End)
             ? " Raft has removed it, so if there is no leader, repair the other servers first." : "";
         return new LikelyCause(FaultKind.DemotedServer, [server])
@@ -77,10 +91,16 @@ internal static class DemotedServers
             IsStated = true,
             From = start.At,
             To = start.At,
-            Period = new IncidentPeriod(start.At, back?.At),
+            Period = hasStart ? period : period with { Basis = TimeBasis.Open },
             For = [new("Its lines are those of a client.", facts.LinesOf([start]))],
         };
     }
+
+    // A tail can lack the start.
+    private static LogEvent? FindLineOfClient(LogFacts facts, int server) => facts.By(server)
+        .Concat(facts.Log.FailedRequests.Concat(facts.Log.Elections).Where(found => found.Author == server))
+        .Where(found => found.Line >= 0 && OfClient.IsIn(facts.Log.Texts[found.Line]))
+        .OrderBy(found => found.At).FirstOrNull();
 
     private static bool IsStartOfServer(LogEvent found) => found
         is { Kind: LogEventKind.Started, IsLateStart: false } or { Kind: LogEventKind.Joined, IsSecondPool: true };

@@ -220,6 +220,7 @@ internal static class DiagnosisSteps
     // Whoever is missing at the end has an incident, and so has a replica that was without its primary.
     private static void AddUnnamed(LogFacts facts, List<LikelyCause> causes, EndState state, List<LikelyCause> others)
     {
+        others.AddRange(SwappedAddresses.FindUnflagged(facts));
         others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(HiddenShutdowns.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(UnjoinedMembers.FindIncidents(facts, state, [.. causes, .. others]));
@@ -244,6 +245,7 @@ internal static class DiagnosisSteps
         .. UnseenPromotions.Describe(facts),
         .. RejectedReplicas.Describe(facts),
         .. NewAddresses.DescribeConfirmed(facts),
+        .. MistakenEpochs.DescribeRisk(facts),
         .. MutualSuspicions.Describe(facts, incidents),
         .. MissedMembers.DescribeSecondFault(facts, incidents),
         .. LostService.DescribeUnprotected(facts, state),

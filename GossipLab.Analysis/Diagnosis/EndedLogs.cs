@@ -33,6 +33,14 @@ internal static class EndedLogs
             && IsListedByMost(facts, incident.Outages[^1]) && Onsets.HasCredibleWitness(facts, incident.Outages[^1]);
     }
 
+    /// <summary>Returns the start of a sentence on how the log of a member ends.</summary>
+    public static string DescribeEnd(LogFacts facts, int member) => facts.Log.Members[member] switch
+    {
+        { Last: { } last } own => $"The log of {own.Name} ends at {facts.TimeOf(last)}",
+        { Rejection: not null } own => $"The log of {own.Name} has only an error in its configuration",
+        var own => $"The log of {own.Name} is empty",
+    };
+
     /// <summary>Returns whether the log of a member ends before credible witnesses miss it for good.</summary>
     /// <remarks>A log that is older than those of the accusers may be in another time zone.</remarks>
     public static bool ShowsEnd(LogFacts facts, LogOutage outage)

@@ -140,7 +140,7 @@ internal static class FailedHandovers
             .LastOf(found => found != won && found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
         var loss = facts.Within(met?.At + Moment ?? won.At - ProblemPeriod.Pause, won.At - Moment)
             .LastOf(found => found.Kind == LogEventKind.ReplicaLost && found.Author != won.Author
-                && facts.AddressOfNode(won.Author) == facts.AddressOf(found));
+                && facts.Addresses.Of(won.Author) == facts.AddressOf(found));
         return met?.Kind == LogEventKind.Started ? null : loss;
     }
 
@@ -162,6 +162,6 @@ internal static class FailedHandovers
 
     // Without the address of the winner, the verdict that leads to its election tells whose replica it was.
     private static bool IsAbout(LogFacts facts, LogEvent lag, LogEvent won) =>
-        facts.AddressOfNode(won.Author) is { } address ? address == facts.AddressOf(lag)
+        facts.Addresses.Of(won.Author) is { } address ? address == facts.AddressOf(lag)
             : facts.By(won.Author, lag.At, won.At).LastOf(found => found.IsFailure)?.Subject == lag.Author;
 }

@@ -118,7 +118,13 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             _ => [.. Authors.Union(Servers).Order()],
         };
         var isRefused = Attempts[0].Kind == LogEventKind.RequestRefused;
-        var result = isRefused ? "were refused" : "timed out";
+        var hasNoRoute = Attempts.Exists(one => one.Line >= 0 && LogPhrase.NoRoute.IsIn(facts.Log.Texts[one.Line]));
+        var result = (isRefused, hasNoRoute) switch
+        {
+            (true, _) => "were refused",
+            (_, true) => "got \"no route to host\", which a firewall can answer",
+            _ => "timed out",
+        };
         var other = isRefused ? " A server that has just ended, or restarts quickly, refuses them too." : "";
         var repair = FindRepair(facts);
         var silence = facts.End - Attempts[^1].At;

@@ -48,7 +48,7 @@ internal static class FailedStarts
     /// <summary>Rules out a hang if a new process has failed, and not for a port or a file that is in use.</summary>
     public static LikelyCause RuleOutHang(LogFacts facts, LikelyCause cause)
     {
-        if (cause is not { Kind: FaultKind.StoppedOrHung, Members: [var member], Period.Until: null }
+        if (cause is not { Members: [var member], Period.Until: null } || !MayOnlyHang(facts, cause, member)
             || (FindError(facts, member) ?? facts.Log.Members[member].Rejection) is null)
         {
             return cause;
@@ -63,6 +63,12 @@ internal static class FailedStarts
             IsStated = true,
         };
     }
+
+    // Without a line that has a time, nothing else tells an end from a hang.
+    private static bool MayOnlyHang(LogFacts facts, LikelyCause cause, int member) =>
+        cause.Kind == FaultKind.StoppedOrHung
+        || (cause.Kind == FaultKind.StoppedProcess && facts.Log.Members[member].Rejection is not null
+            && !facts.Log.Members[member].HasLog);
 
     /// <summary>Puts the error before the advice of an incident that lasts.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)

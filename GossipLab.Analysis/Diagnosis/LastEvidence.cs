@@ -236,7 +236,7 @@ internal static class LastEvidence
         facts.Log.PrimaryReplies.LastOf(found => found.Author == refusal.First.Author) is { } reply
         && facts.By(reply.Author, TimeSpan.MinValue, reply.At)
             .LastOf(found => found is { Kind: LogEventKind.Following, Address: >= 0 }) is { } request
-        && facts.AddressOf(request) == refusal.Address && ReplicationPeers.FindAsked(facts, request) == member;
+        && facts.AddressOf(request) == refusal.Address && ReplicationPeers.FindFollowed(facts, request) == member;
 
     // A process that ends closes all its connections at once.
     private static bool HadEndedBefore(LogFacts facts, AbsentMember one, RefusedConnection refusal) =>
@@ -269,7 +269,7 @@ internal static class LastEvidence
                 + "take it for down",
             (true, 1) when FindLaterLine(facts, same[0]) is { } ran =>
                 $"refuses connections, but still ran at {facts.TimeOf(ran)}: a firewall seems to reject them",
-            (true, 1) when IsUnflagged(facts, same[0]) && same[0].Last - same[0].First.At > UsualDetection =>
+            (true, 1) when IsUnflagged(facts, same[0]) && IsFlagUnlikely(facts, same[0]) =>
                 "refuses connections, but is not flagged as failed: a firewall may reject them, or it is down",
             (true, 1) when IsUnflagged(facts, same[0]) =>
                 "refuses connections, but is not flagged yet: it is down, or a firewall rejects them",
@@ -288,6 +288,10 @@ internal static class LastEvidence
         && facts.Log.Members[owner].Last is { } last && last > refusal.First.At + MaxPause
         && !facts.By(owner, refusal.First.At - MaxPause, last).Any(one => OwnLines.IsStartOrStop(one) || one.IsCrash)
         && !facts.OutagesOf(owner).Any(outage => outage.IsOpen) ? last : null;
+
+    private static bool IsFlagUnlikely(LogFacts facts, RefusedConnection refusal) =>
+        refusal.Last - refusal.First.At > UsualDetection
+        || (refusal.Owner is { } owner && SwappedAddresses.FindWhoLost(facts, owner).Count > 0);
 
     // A primary that has ended is flagged after a timeout, or the majority is lost.
     private static bool IsUnflagged(LogFacts facts, RefusedConnection refusal) => HasFirstRefusal(facts, refusal)

@@ -192,6 +192,9 @@ public enum LogEventKind
     /// <summary>No connection to the port of Raft of the subject could be made in time.</summary>
     RaftTimeout,
 
+    /// <summary>The author gets "no route to host" at the port of Raft: the machine is down, or prohibits it.</summary>
+    RaftProhibited,
+
     /// <summary>A connection to the port of Raft of the subject was made, but an exchange on it timed out.</summary>
     RaftStalled,
 
@@ -473,4 +476,10 @@ public enum LogEventKind
 
     /// <summary>The author cannot read a snapshot, because another program or a later version wrote it.</summary>
     SnapshotFormatUnknown,
+
+    /// <summary>The author denies a replica its vote, because it has a higher config epoch for the slots.</summary>
+    VoteDeniedForEpoch,
+
+    /// <summary>The author cannot form a new cluster, because it is a member of one already.</summary>
+    BootstrapFailed,
 }

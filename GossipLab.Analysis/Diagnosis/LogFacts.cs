@@ -139,9 +139,8 @@ internal sealed class LogFacts
     /// <summary>The members whose logs were read.</summary>
     public IReadOnlyList<int> Authors { get; }
 
-    // Only programs without probes have lines that name a node by its address alone.
-    private string?[] NodeAddresses => field ??= [.. Enumerable.Range(0, Log.Members.Count)
-        .Select(member => Log.Program.ReportsProbes ? null : ReplicationPeers.FindAddress(this, member))];
+    /// <summary>Which node had which address when; empty for a program whose lines name its members.</summary>
+    public AddressHistory Addresses => field ??= new AddressHistory(this);
 
     private ILookup<string, int> MembersByHost => field ??= Enumerable.Range(0, MemberCount)
         .SelectMany(member => Log.Members[member].Addresses.Select(LogAddress.Host).Distinct(), KeyValuePair.Create)
@@ -214,17 +213,11 @@ internal sealed class LogFacts
     /// <summary>Returns "between" two times, or "at" one if they read the same.</summary>
     public string Between(TimeSpan from, TimeSpan to) => Log.Times.Between(from, to);
 
-    /// <summary>Returns the address at which a node serves its clients and replicas; null if unknown.</summary>
-    public string? AddressOfNode(int member) => NodeAddresses[member];
-
     /// <summary>Returns the members that have announced the host in the address of a line.</summary>
     public IEnumerable<int> MembersAtHostOf(LogEvent found) => MembersAtHostOf(AddressOf(found));
 
     /// <summary>Returns the members that have announced the host of an address.</summary>
     public IEnumerable<int> MembersAtHostOf(string endpoint) => MembersByHost[LogAddress.Host(endpoint)];
-
-    /// <summary>Returns a node that has an address; null if none is known to have it.</summary>
-    public int? NodeAt(string address) => Array.IndexOf(NodeAddresses, address) is >= 0 and var node ? node : null;
 
     /// <summary>Returns names as a list in a sentence, for example "n1, n2 and n3".</summary>
     public string NamesOf(IReadOnlyList<int> members) => List([.. members.Select(NameOf)]);

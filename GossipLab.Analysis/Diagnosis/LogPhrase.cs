@@ -20,6 +20,9 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         "with unacceptable label", "unexpected double packet label", "unexpected double stream label",
     ];
 
+    /// <summary>The machine is down, or its firewall answers "prohibited", as firewalld does by default.</summary>
+    internal static readonly PhraseSearch NoRoute = new(["connect: no route to host"]);
+
     private static readonly PhraseSearch AllKeyErrors = new([.. KeyErrors, "Encryption is configured but remote"]);
 
     private static readonly PhraseSearch Refusals =
@@ -181,10 +184,11 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         LogEventKind.RaftRefused or LogEventKind.TlsFailed when OfTls.IsIn(message) => LogEventKind.TlsFailed,
         LogEventKind.TlsFailed => null,
         LogEventKind.RaftRefused when Refused.IsIn(text) => Kind,
+        LogEventKind.RaftRefused when NoRoute.IsIn(text) => LogEventKind.RaftProhibited,
         LogEventKind.RaftRefused when !TimedOut.IsIn(text) => null,
         LogEventKind.RaftRefused => Dialing.IsIn(text) ? LogEventKind.RaftTimeout : LogEventKind.RaftStalled,
         LogEventKind.RequestTimeout when Refused.IsIn(text) => LogEventKind.RequestRefused,
-        LogEventKind.RequestTimeout => TimedOut.IsIn(text) ? Kind : null,
+        LogEventKind.RequestTimeout => TimedOut.IsIn(text) || NoRoute.IsIn(text) ? Kind : null,
         LogEventKind.HttpRequest => IsHttpMethod(text) ? Kind : null,
         _ => Kind,
     };

@@ -237,8 +237,9 @@ internal sealed class LostConnections(LogFacts facts)
             || (next.Kind == LogEventKind.ReplicaConnected && !IsOfOtherReplica(next, loss));
 
         bool IsOfOtherReplica(LogEvent next, LogEvent loss) => loss is { Kind: LogEventKind.ReplicaLost, Address: >= 0 }
-            && next.Address >= 0 && next.Address != loss.Address && facts.NodeAt(facts.AddressOf(next)) is { } other
-            && facts.NodeAt(facts.AddressOf(loss)) is { } lost && other != lost;
+            && next.Address >= 0 && next.Address != loss.Address
+            && facts.Addresses.NodeAt(facts.AddressOf(next)) is { } other
+            && facts.Addresses.NodeAt(facts.AddressOf(loss)) is { } lost && other != lost;
 
         static bool IsReason(LogEvent reason, LogEvent loss) =>
             loss.Kind == LogEventKind.ReplicaLost || reason.Kind == LogEventKind.Stopped;

@@ -248,6 +248,14 @@ internal static class OpenQuestions
                 + "reason: without a majority of the primaries, no node is flagged. ";
         }
 
+        if (losses.Count > 0 && losses.Exists(loss => IsTooShortForCut(facts, loss))
+            && losses.TrueForAll(loss => IsTooShortForCut(facts, loss) || IsBeforeShutdown(facts, loss)))
+        {
+            return UnseenPromotions.DescribeAt(facts, losses) ?? "A primary refused commands for less than half a "
+                + "second. After a cut it would have waited longer, so a slot seems to have had no owner, as can "
+                + "happen while slots are moved. ";
+        }
+
         if (losses.Count > 0)
         {
             return UnseenPromotions.DescribeAt(facts, losses) ?? "Nodes refused commands, but named no failed node. So "
@@ -453,4 +461,13 @@ internal static class OpenQuestions
         return !isWhole ? LongerLogs : "The logs begin with the start of their processes. Add those of further "
             + "members, if there are any, and check the machines at that time: exits, pauses, kernel log and network.";
     }
+
+    // A node that is removed from the cluster is reset, and refuses commands until it is shut down.
+    private static bool IsBeforeShutdown(LogFacts facts, LogEvent loss) =>
+        OwnLines.FindFinalShutdown(facts, loss.Author) is not null
+        && facts.Next(loss.Author, LogEventKind.Available, loss.At) is null;
+
+    // A primary that has missed the majority waits for at least 0.5 s before it serves again (Redis 8.8.0).
+    private static bool IsTooShortForCut(LogFacts facts, LogEvent loss) => StaleReplicas.IsOfPrimary(facts, loss)
+        && facts.Next(loss.Author, LogEventKind.Available, loss.At)?.At - loss.At < TimeSpan.FromSeconds(0.4);
 }

@@ -149,7 +149,8 @@ internal static class RaftPort
     /// <remarks>Raft notices a cut before the second pool does. Its first timeouts are the start of that cut.</remarks>
     public static void AddBlocked(LogFacts facts, List<LikelyCause> causes)
     {
-        var timeouts = facts.Log.RaftTimeouts.TakeLast(MaxTimeouts)
+        var timeouts = facts.Log.RaftTimeouts.Concat(facts.Log.Side.Of(LogEventKind.RaftProhibited))
+            .OrderBy(one => one.At).TakeLast(MaxTimeouts)
             .Where(one => IsListed(facts, one) && !causes.Exists(cause => PartialPartitions.Explains(cause, one)));
         var blocks = LogFacts.Split(timeouts, MaxPauseOfBlock).SelectMany(listed => FindBlocked(facts, listed));
         foreach (var block in blocks.Where(cause => !ScatteredLosses.CanImitate(facts, cause)))
@@ -183,13 +184,13 @@ internal static class RaftPort
 
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
         var isOneWay = members.Length > 1 && EventIndex
-            .Within(EventIndex.AsArray(facts.Log.RaftTimeouts), timeouts[0].At, timeouts[^1].At)
+            .Within(EventIndex.AsArray(facts.Log.RaftTimeouts), timeouts[0].At, timeouts[^1].At).Concat(timeouts)
             .All(one => one.Subject == timeouts[0].Subject);
         var target = isOneWay ? $" All of them went to {facts.NameOf(timeouts[0].Subject)}." : "";
         target += DescribeFurtherVictims(facts, timeouts, last.At);
         var loss = FindLossOfLeadership(facts, members, timeouts[0]);
         var from = (loss ?? FindFirstMiss(facts, timeouts[0]))?.At ?? timeouts[0].At;
-        var before = loss is not { } step ? "" : $" The first timeout came at {facts.TimeOf(timeouts[0].At)}, but "
+        var before = loss is not { } step ? "" : $" The first of these came at {facts.TimeOf(timeouts[0].At)}, but "
             + $"{facts.NameOf(step.Author)} had stepped down as the leader before, which a block causes too.";
         var election = FindElectionAfter(facts, timeouts, last.At);
         var after = election is not { } won ? "" : $" {facts.NameOf(won.Author)} was elected at "
@@ -222,10 +223,11 @@ internal static class RaftPort
                 + $"{facts.TimeOf(success.At)}, so this may be repaired.";
         }
 
+        var verb = timeouts.Exists(one => one.Kind == LogEventKind.RaftProhibited) ? "failed" : "timed out";
         yield return new LikelyCause(FaultKind.BlockedRaft, members)
         {
             Returned = freed,
-            Title = $"Connections to the port of Raft timed out between {between}.{target}{before}{after}",
+            Title = $"Connections to the port of Raft {verb} between {between}.{target}{before}{after}",
             Advice = "Open the port in the quoted lines for TCP, in both directions: in firewalls, security groups and "
                 + "network policies. A whole link that is cut can look the same, so check the route too. A server that "
                 + "is cut off there cannot vote, and requests to it fail, so stop no other server meanwhile.",
@@ -235,7 +237,7 @@ internal static class RaftPort
             Period = new(from, until) { LastSeen = last.At, MayEndEarlier = until - last.At > MaxPause },
             For =
             [
-                new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no known line near them "
+                new($"At least {LogFacts.Count(timeouts.Count, "connection")} {verb}, and no known line near them "
                     + "shows trouble of the gossip between their ends.", facts.LinesOf(timeouts)),
             ],
         };
@@ -311,7 +313,7 @@ internal static class RaftPort
         let last = cause.Period.LastSeen.GetValueOrDefault()
         where cause is { Kind: FaultKind.BlockedRaft, Period.Until: null } && facts.End - last <= MaxPause
         let names = facts.NamesOf([.. cause.Members.Except(cause.Returned)])
-        select $"Connections of Raft with {names} still timed out at {facts.TimeOf(last)}.";
+        select $"Connections of Raft with {names} still failed at {facts.TimeOf(last)}.";
 
     /// <summary>Returns refusals as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(

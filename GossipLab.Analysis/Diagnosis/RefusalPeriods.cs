@@ -58,7 +58,7 @@ internal static class RefusalPeriods
                 is LogEventKind.Available or LogEventKind.Started or LogEventKind.Identified or LogEventKind.Resumed))
             .OfType<LogEvent>()
             .Where(found => found.Kind == LogEventKind.Available && !ClusterCreation.IsAt(facts, found.At))
-            .OrderBy(found => found.At);
+            .Where(found => !FollowsLoad(facts, found)).OrderBy(found => found.At);
         foreach (var same in LogFacts.Split(ends, SameStart).TakeLast(MaxListed))
         {
             int[] members = [.. same.Select(found => found.Author).Order()];
@@ -74,6 +74,10 @@ internal static class RefusalPeriods
             };
         }
     }
+
+    // A tail can begin within a start. A primary then serves 2 s after it has loaded its files.
+    private static bool FollowsLoad(LogFacts facts, LogEvent served) => facts.Log.DiskLoads
+        .Any(load => load.Author == served.Author && load.At <= served.At && served.At - load.At <= 2 * Moment);
 
     /// <summary>Returns the refusals whose process ended before they did. No line need tell when that was.</summary>
     public static IEnumerable<Interruption> FindBeforeRestarts(LogFacts facts)

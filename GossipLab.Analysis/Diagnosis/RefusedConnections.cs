@@ -98,7 +98,7 @@ internal static class RefusedConnections
     public static string? AddressOf(LogFacts facts, int member) => facts.NameOf(member).Split('(', ')') switch
     {
         [_, var address, ""] => address,
-        _ => facts.AddressOfNode(member),
+        _ => facts.Addresses.Of(member),
     };
 
     // A tail can lack the start, and still have the line with which the new process begins to serve.

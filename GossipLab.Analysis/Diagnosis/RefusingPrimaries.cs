@@ -16,7 +16,7 @@ internal static class RefusingPrimaries
     /// <summary>Returns the attempts that the address of a member refused after the end of its log.</summary>
     public static List<LogEvent> FindRefusals(LogFacts facts, int member)
     {
-        if (facts.AddressOfNode(member) is not { } address || facts.Log.Members[member].Last is not { } last)
+        if (facts.Addresses.Of(member) is not { } address || facts.Log.Members[member].Last is not { } last)
         {
             return [];
         }
@@ -150,7 +150,7 @@ internal static class RefusingPrimaries
     /// <summary>Returns the refusals of a member as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, int member, List<LogEvent> refusals) => facts.Cite(
         $"From {facts.TimeOf(refusals[0].At)} on, the replica {facts.NameOf(refusals[0].Author)} was refused at "
-        + $"{facts.AddressOfNode(member)}, the address of {facts.NameOf(member)}: no process listens there, unless a "
+        + $"{facts.Addresses.Of(member)}, the address of {facts.NameOf(member)}: no process listens there, unless a "
         + "firewall rejects the connections.", found => found == refusals[0]);
 
     private static LikelyCause Describe(LogFacts facts, LogOutage outage, List<LogEvent> refusals)
@@ -169,29 +169,5 @@ internal static class RefusingPrimaries
             Period = new IncidentPeriod(from, Until: null),
             For = [Cite(facts, outage.Member, refusals)],
         };
-    }
-
-    /// <summary>Returns the address of a member by the host in its own log; null if that is not certain.</summary>
-    public static string? FindAddress(LogFacts facts, int member) => FindAddress(facts, member, TimeSpan.MaxValue);
-
-    /// <summary>Returns the address that a member had at a time; null if that is not certain.</summary>
-    public static string? FindAddress(LogFacts facts, int member, TimeSpan at)
-    {
-        // The line has only the host, so no other node may be known there. After a restart, the host can be another.
-        if (facts.Log.OwnHosts.LastOf(found => found.Author == member && found.At <= at) is not { } own
-            || facts.Next(member, LogEventKind.Started, own.At)?.At <= at)
-        {
-            return null;
-        }
-
-        var host = facts.AddressOf(own);
-        if (facts.Log.OwnHosts.Any(other => other.Author != member && other.Address == own.Address)
-            || LogAddress.IsLocal(host))
-        {
-            return null;
-        }
-
-        var there = facts.Log.Addresses.Where(address => address != host && LogAddress.Host(address) == host);
-        return there.ToList() is [var only] ? only : null;
     }
 }

@@ -18,7 +18,7 @@ internal static class RejectedReplicas
         var own = facts.By(loss.Author, loss.At - Moment, loss.At + Moment).Select(found => found.Kind).ToList();
         return own.Contains(LogEventKind.PrimaryLost) && own.Contains(LogEventKind.PrimaryRefused)
             && facts.By(primary, loss.At - Moment, loss.At + Moment).Any(found => found.Kind == LogEventKind.ReplicaLost
-                && facts.AddressOf(found) == facts.AddressOfNode(loss.Author))
+                && facts.AddressOf(found) == facts.Addresses.Of(loss.Author))
             && !facts.By(primary, loss.At - FailedHandovers.MaxWait, loss.At + 4 * Moment)
                 .Any(found => OwnLines.IsStartOrStop(found) || found.IsCrash);
     }

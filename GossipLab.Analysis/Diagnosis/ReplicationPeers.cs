@@ -27,11 +27,11 @@ internal static class ReplicationPeers
 
     /// <summary>Returns whether the address in a line is that of a member.</summary>
     public static bool Names(LogFacts facts, LogEvent line, int member) =>
-        AddressIn(facts, line) is { } address && address == facts.AddressOfNode(member);
+        AddressIn(facts, line) is { } address && address == facts.Addresses.Of(member);
 
     /// <summary>Returns whether a line has the address of a process that may have been replaced since.</summary>
     public static bool NamedThen(LogFacts facts, LogEvent line, int member) => Names(facts, line, member)
-        || (AddressIn(facts, line) is { } address && address == RefusingPrimaries.FindAddress(facts, member, line.At));
+        || (AddressIn(facts, line) is { } address && address == facts.Addresses.Of(member, line.At));
 
     /// <summary>Returns whether a failed attempt has gone to a primary that runs, and that nobody flags.</summary>
     public static bool IsOfUnflagged(LogFacts facts, LogEvent attempt)
@@ -40,24 +40,31 @@ internal static class ReplicationPeers
         var move = facts.By(attempt.Author)
             .LastOf(found => found.Kind == LogEventKind.AddressChanged && facts.AddressOf(found) == address);
         var loss = ReplicaCauses.FindLastingLoss(facts, attempt.Author);
-        return address is not null && (move?.Subject ?? facts.NodeAt(address)) is { } primary
+        return address is not null && (move?.Subject ?? facts.Addresses.NodeAt(address)) is { } primary
             && !facts.OutagesOf(primary).Any() && !facts.By(primary).Any(found => found.IsCrash)
             && (move is not null || facts.Log.Members[primary].Last > loss?.At + MaxAttempt)
             && !facts.By(primary, loss?.At - MaxAttempt ?? attempt.At, facts.End).Any(OwnLines.IsStartOrStop);
     }
 
-    /// <summary>Returns the node to which a replica connects in a line with an address; null if unknown.</summary>
-    /// <remarks>A node that has restarted writes no address. It has kept its old one if it gets that request.</remarks>
-    public static int? FindAsked(LogFacts facts, LogEvent request)
+    /// <summary>Returns the node that a replica takes for its primary in a line with an address; or null.</summary>
+    /// <remarks>It goes on to dial the address at which it knows its primary, whoever has that by now.</remarks>
+    public static int? FindFollowed(LogFacts facts, LogEvent request)
     {
         var address = facts.AddressOf(request);
-        var known = FindJustMoved(facts, request) ?? FindFollowedMove(facts, request) ?? facts.NodeAt(address);
-        return known ?? facts.Within(request.At - Moment, request.At + Moment)
-            .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected && HadAddress(found.Author))?.Author
-            ?? FindAt(facts, address, request);
+        var same = facts.By(request.Author, TimeSpan.MinValue, request.At).LatestFirst()
+            .SkipWhile(found => found != request)
+            .Where(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified)
+            .TakeWhile(found => found.Kind == LogEventKind.Following && found.Address == request.Address).ToList();
+        var first = same.LastOrNull() ?? request;
+        return same.Select(attempt => FindJustMoved(facts, attempt)).FirstOrDefault(moved => moved is not null)
+            ?? FindOwner(facts, first)
+            ?? facts.Addresses.FindUnmoved(address)
+            ?? facts.Within(request.At - Moment, request.At + Moment)
+                .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected && HadAddress(found.Author))?.Author;
 
+        // A node that has restarted writes no address. It has kept its old one if it gets that request.
         bool HadAddress(int member) => facts.Log.OwnHosts.LastOf(found => found.Author == member) is { } own
-            && RefusingPrimaries.FindAddress(facts, member, own.At) == address;
+            && facts.Addresses.Of(member, own.At) == address;
     }
 
     /// <summary>Returns a lasting replication with an unflagged node after the end of its log; or null.</summary>
@@ -66,7 +73,7 @@ internal static class ReplicationPeers
     {
         if (facts.Log.Program.ReportsProbes || facts.Log.Members[member].Last is not { } end
             || facts.OutagesOf(member).Any(outage => outage.IsOpen)
-            || (facts.AddressOfNode(member) ?? FindClosedAt(facts, end)) is not { } address)
+            || (facts.Addresses.Of(member) ?? FindClosedAt(facts, end)) is not { } address)
         {
             return null;
         }
@@ -116,12 +123,14 @@ internal static class ReplicationPeers
             return true;
         }
 
-        if (facts.AddressOfNode(member) is { } own)
+        var last = facts.Addresses.Of(member);
+        var then = facts.Addresses.Of(member, line.At);
+        if (last is not null && (last == address || then is not null || !facts.Addresses.HasMoved(member)))
         {
-            return own == address || address == RefusingPrimaries.FindAddress(facts, member, line.At);
+            return last == address || then == address;
         }
 
-        return facts.NodeAt(address) is null && !HasOtherHost(facts.Log, facts.By(member), address);
+        return facts.Addresses.FindUnmoved(address) is null && !HasOtherHost(facts.Log, facts.By(member), address);
     }
 
     /// <summary>Returns whether the last process of a node has written another host than that of an address.</summary>
@@ -132,34 +141,6 @@ internal static class ReplicationPeers
         (written.LastOf(found => found.Kind == LogEventKind.Started) ?? written.FirstOrNull()) is { } start
         && log.OwnHosts.LastOf(found => found.Author == start.Author && found.At >= start.At) is { Address: >= 0 } own
         && log.Addresses[own.Address] is var host && host != LogAddress.Host(address) && !LogAddress.IsLocal(host);
-
-    /// <summary>Returns the address of a node, by its own log or by the lines about it; null if unknown.</summary>
-    public static string? FindAddress(LogFacts facts, int member)
-    {
-        if (RefusingPrimaries.FindAddress(facts, member) is { } own)
-        {
-            return own;
-        }
-
-        if (MayBeSwapped(facts, member))
-        {
-            return null;
-        }
-
-        // Others report the new address of a node that has moved.
-        var move = facts.About(member).LastOf(one => one.Kind is LogEventKind.AddressChanged or LogEventKind.Started);
-        if (move is { Kind: LogEventKind.AddressChanged, Address: >= 0 } change
-            && facts.By(member, change.At, facts.End).Any(found => found.Kind == LogEventKind.Promoted))
-        {
-            return facts.AddressOf(change);
-        }
-
-        // After a restart, the address can be another.
-        var last = facts.About(member)
-            .LastOf(found => found.Kind == LogEventKind.Started || facts.Log.Labels.ContainsKey(found.Line));
-        var label = last is { } line ? facts.Log.Labels.GetValueOrDefault(line.Line) : null;
-        return label is not null && LogAddress.Port(label).Length > 0 ? label : null;
-    }
 
     /// <summary>Tells of the last time that a replica got no connection for a while; null if none had.</summary>
     public static string? DescribeRepaired(LogFacts facts) => FindBreaks(facts).MaxBy(same => same[^1].At) is { } last
@@ -184,7 +165,7 @@ internal static class ReplicationPeers
 
         // An address of no known node can be one that a member of the incident has announced by mistake.
         bool CanCause(LikelyCause incident, LogEvent failure) => incident.Members.Count == 0
-            || AddressIn(facts, failure) is not { } address || facts.NodeAt(address) is not { } primary
+            || AddressIn(facts, failure) is not { } address || facts.Addresses.NodeAt(address) is not { } primary
             || incident.Members.Contains(primary) || incident.Members.Contains(failure.Author);
     }
 
@@ -207,7 +188,8 @@ internal static class ReplicationPeers
     {
         var last = failures[^1];
         var address = AddressIn(facts, last);
-        var node = address is not null && facts.NodeAt(address) is { } primary ? $" ({facts.NameOf(primary)})" : "";
+        var node = address is not null && facts.Addresses.NodeAt(address) is { } primary
+            ? $" ({facts.NameOf(primary)})" : "";
         var place = address is null ? "" : $" at {address}{node}";
         return new LikelyCause(FaultKind.Unknown, [last.Author])
         {
@@ -226,14 +208,6 @@ internal static class ReplicationPeers
         $"{facts.NameOf(failures[0].Author)} could not connect to its primary "
         + $"{facts.Between(failures[0].At, failures[^1].At)}, and did not replicate meanwhile.";
 
-    // Two silent logs can be matched with two failed ids in either way. The address belongs to the id.
-    private static bool MayBeSwapped(LogFacts facts, int member)
-    {
-        return IsUnplaced(member) && Enumerable.Range(0, facts.MemberCount).Count(IsUnplaced) > 1;
-
-        bool IsUnplaced(int one) => facts.Log.Members[one].IsInferred && facts.OutagesOf(one).All(own => own.IsOpen);
-    }
-
     /// <summary>Returns the address of the other end of a replication; null if no line has it.</summary>
     public static string? AddressIn(LogFacts facts, LogEvent line)
     {
@@ -249,28 +223,20 @@ internal static class ReplicationPeers
         static bool IsAttempt(LogEvent found) => found.Kind == LogEventKind.Following;
     }
 
+    // After a restart a replica dials a saved address, where a node can be of whose move it knows nothing.
+    private static int? FindOwner(LogFacts facts, LogEvent request)
+    {
+        var before = facts.By(request.Author, TimeSpan.MinValue, request.At).TakeWhile(one => one != request).ToList();
+        var isSaved = before.LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Resumed
+            or LogEventKind.Mentioned)?.Kind == LogEventKind.Resumed;
+        var isKnown = before.Exists(one => one.Kind == LogEventKind.AddressChanged && one.Address == request.Address);
+        return isSaved && !isKnown ? null : facts.Addresses.NodeAt(facts.AddressOf(request), request.At);
+    }
+
     // Two nodes can swap their addresses. A replica turns to the new one of its primary as soon as it learns it.
     private static int? FindJustMoved(LogFacts facts, LogEvent request) => facts
         .By(request.Author, request.At - Moment / 10, request.At).TakeWhile(found => found != request).LastOrNull()
         is { Kind: LogEventKind.AddressChanged } move && move.Address == request.Address
         && move.Subject != request.Author && facts.TakenAddresses.TrueForAll(one => one.Change != move)
             ? move.Subject : null;
-
-    // The node that had this address before can be down, and still be known by it.
-    private static int? FindFollowedMove(LogFacts facts, LogEvent request)
-    {
-        var move = facts.TakenAddresses.FindLast(one => one.Change.Address == request.Address
-            && one.Change.At <= request.At + Moment)?.Change;
-        return move is { } change && change.Author != request.Author
-            && facts.By(request.Author, change.At - Moment, request.At)
-                .LastOf(found => found.Kind == LogEventKind.AddressChanged && found.Address == request.Address)
-                is { } own ? own.Subject : null;
-    }
-
-    // A node that has restarted need not report its address again. A replica follows the move of its primary at once.
-    private static int? FindAt(LogFacts facts, string address, LogEvent request) =>
-        facts.By(request.Author, request.At - Moment, request.At)
-            .LastOf(found => found.Kind == LogEventKind.AddressChanged && facts.AddressOf(found) == address)?.Subject
-        ?? facts.Authors.Where(member => RefusingPrimaries.FindAddress(facts, member, request.At) == address)
-            .Cast<int?>().FirstOrDefault();
 }

@@ -33,7 +33,8 @@ internal static class ShardChanges
         }
 
         var name = facts.NameOf(won.Author);
-        var primary = facts.NodeAt(facts.AddressOf(change)) is { } node ? facts.NameOf(node) : facts.AddressOf(change);
+        var address = facts.AddressOf(change);
+        var primary = facts.Addresses.NodeAt(address) is { } node ? facts.NameOf(node) : address;
         var served = CopyRequests.FindServed(facts, won.Author, won.At);
         var fate = served is { } copy
             ? $"The node that copied {name} at {facts.TimeOf(copy.At)} has dropped its own. Check INFO keyspace, and "
@@ -58,7 +59,7 @@ internal static class ShardChanges
 
     /// <summary>Returns the primary that a replica has left for another; null if it has not, or is unknown.</summary>
     public static int? FindFormerPrimary(LogFacts facts, int replica) =>
-        FindMove(facts, replica) is var (before, _) ? ReplicationPeers.FindAsked(facts, before) : null;
+        FindMove(facts, replica) is var (before, _) ? ReplicationPeers.FindFollowed(facts, before) : null;
 
     /// <summary>Returns a sentence for each such replica whose old primary is down and not replaced.</summary>
     public static IEnumerable<string> DescribeDeserted(LogFacts facts, EndState state) =>

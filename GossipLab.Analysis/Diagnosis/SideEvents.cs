@@ -4,6 +4,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="events">The lines, in the order of time.</param>
 internal sealed class SideEvents(IEnumerable<LogEvent> events)
 {
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
     private static readonly HashSet<LogEventKind> Kinds =
     [
         LogEventKind.AppendFailed, LogEventKind.AppendFileLoaded, LogEventKind.AppendRecovered,
@@ -29,6 +31,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.HandedOver, LogEventKind.Pruned, LogEventKind.ReplicasAwaited, LogEventKind.SlotClaimed,
         LogEventKind.BindFailed, LogEventKind.NameLost, LogEventKind.PrimaryProtected, LogEventKind.KeyIgnored,
         LogEventKind.SlotEmptied, LogEventKind.SlotExported, LogEventKind.SnapshotFormatUnknown,
+        LogEventKind.VoteDeniedForEpoch, LogEventKind.RaftProhibited, LogEventKind.BootstrapFailed,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =
@@ -40,7 +43,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEvent[] side = [.. log.Events.Where(found => Kinds.Contains(found.Kind))];
         return side.Length == 0 ? log : log with
         {
-            Side = new SideEvents(side),
+            Side = new SideEvents(side.Where(found => !IsFailedBootstrap(found))),
             Elections = OfAny(LogEventKind.LeaderElected, LogEventKind.LeadershipAcquired, LogEventKind.LeaderMissing,
                 LogEventKind.LeadershipLost),
             ServerSearches = KnownServers.FindSearches(log.Events),
@@ -53,6 +56,11 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
             VoteChanges = OfAny(LogEventKind.NonVoterAdded, LogEventKind.VoterAdded, LogEventKind.PeerRemoved),
             Events = log.Events.Where(found => !Kinds.Contains(found.Kind)).ToArray(),
         };
+
+        // A server that has had no answer from another tries to form the cluster, also long after it has joined one.
+        bool IsFailedBootstrap(LogEvent found) => found.Kind == LogEventKind.Bootstrapped
+            && EventIndex.Within(side, found.At, found.At + Moment)
+                .Any(next => next.Kind == LogEventKind.BootstrapFailed && next.Author == found.Author);
 
         LogEvent[] OfAny(params LogEventKind[] kinds) => Array.FindAll(side, found => kinds.Contains(found.Kind));
     }

@@ -130,7 +130,8 @@ internal static class StaleReplicas
         .By(replica, TimeSpan.MinValue, at)
         .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified
             || Resets.IsReset(facts, found))
-        is { Kind: LogEventKind.Following, Address: >= 0 } request ? ReplicationPeers.FindAsked(facts, request) : null;
+        is { Kind: LogEventKind.Following, Address: >= 0 } request
+        ? ReplicationPeers.FindFollowed(facts, request) : null;
 
     /// <summary>Returns the primary that a node followed when it won an election; null if no line tells.</summary>
     /// <remarks>It can win within a second of turning to that one, and report its takeover in two lines.</remarks>
@@ -150,7 +151,8 @@ internal static class StaleReplicas
     public static bool HasSuccessor(LogFacts facts, AbsentMember primary) => facts
         .Within(primary.Since.At, facts.End).Any(won => won.Kind == LogEventKind.Promoted
             && facts.By(won.Author, TimeSpan.MinValue, won.At).LastOf(found => found.Kind == LogEventKind.Following)
-                is { } request && ReplicationPeers.Names(facts, request, primary.Member));
+                is { } request
+            && (ReplicationPeers.Names(facts, request, primary.Member) || FindReplaced(facts, won) == primary.Member));
 
     // Partial logs need not tie the winner of an election to its primary.
     private static bool MayBeReplaced(LogFacts facts, AbsentMember absent) => HasSuccessor(facts, absent)

@@ -153,7 +153,7 @@ internal static class StalledReplications
     // After a rotation no line ties an address to a log, but both ends give up at about the same time.
     private static int? FindPeer(LogFacts facts, LogEvent loss, List<LogEvent> losses)
     {
-        if (AddressIn(facts, loss) is { } address && facts.NodeAt(address) is { } node)
+        if (AddressIn(facts, loss) is { } address && facts.Addresses.NodeAt(address) is { } node)
         {
             return node;
         }

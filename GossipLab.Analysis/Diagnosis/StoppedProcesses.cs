@@ -470,8 +470,7 @@ internal static class StoppedProcesses
             end is { Restart: null, Outage: { } outage } && EndedLogs.ShowsEnd(facts, outage));
         foreach (var (member, from, _) in ended.Take(MaxCitedEnds))
         {
-            var end = facts.Log.Members[member].Last is { } last ? $"ends at {facts.TimeOf(last)}" : "is empty";
-            yield return facts.Cite($"The log of {facts.NameOf(member)} {end}; others continue.",
+            yield return facts.Cite($"{EndedLogs.DescribeEnd(facts, member)}; others continue.",
                 found => found.Subject == member && found.IsFailure && found.At >= from);
         }
 

@@ -131,7 +131,7 @@ internal static class StrandedNodes
         };
 
         bool HasOtherAddress(int member) =>
-            RefusingPrimaries.FindAddress(facts, member, start.At) is { } address && address != facts.AddressOf(old);
+            facts.Addresses.Of(member, start.At) is { } address && address != facts.AddressOf(old);
 
         bool IsEnd(LogEvent found) => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted
             || (found.Kind == LogEventKind.Following && found.Address != old.Address);

@@ -111,7 +111,7 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
 
     // The replica that connected then has since copied another primary.
     private static bool HasChangedShard(LogFacts facts, LogEvent request) => request.Address >= 0
-        && facts.NodeAt(facts.AddressOf(request)) is { } replica
+        && facts.Addresses.NodeAt(facts.AddressOf(request)) is { } replica
         && facts.By(replica).LastOf(found => found.Kind == LogEventKind.Synchronized) is { } copy
         && copy.At > request.At && FollowsOther(facts, copy, request.Author);
 
@@ -160,7 +160,7 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
 
         var address = facts.AddressOf(request);
         var own = FindAddress(facts, start);
-        return facts.NodeAt(address) is not null || (own is not null && own != address) ? false : null;
+        return facts.Addresses.NodeAt(address) is not null || (own is not null && own != address) ? false : null;
     }
 
     // If no other node has restarted, a replica that finds its primary empty just then tells the address.

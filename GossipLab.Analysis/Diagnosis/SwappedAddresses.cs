@@ -49,6 +49,37 @@ internal static class SwappedAddresses
         return new Explanation(cause, lines.Contains);
     }
 
+    /// <summary>Returns an incident for each primary that refuses its replica, and that another has lost.</summary>
+    /// <remarks>A node does not ping one without an address, so it adds no suspicion to the majority.</remarks>
+    public static IEnumerable<LikelyCause> FindUnflagged(LogFacts facts) =>
+        from refusal in RefusedConnections.FindLastingRefusals(facts, [])
+        let primary = refusal.Owner ?? -1
+        let lost = FindWhoLost(facts, primary)
+        where lost.Count > 0 && facts.Log.Members[primary].Last < refusal.First.At
+        where !facts.OutagesOf(primary).Any(outage => outage.IsOpen)
+        select new LikelyCause(FaultKind.Unknown, [primary])
+        {
+            Title = $"{facts.NameOf(primary)} refuses the connections of its replica, so it has ended, unless a "
+                + $"firewall does that. No flag and no failover may come: {facts.NamesOf(lost)} may have lost its "
+                + "address (noaddr), and then cannot suspect it.",
+            Advice = $"Start {facts.NameOf(primary)} with its data if it is down. Only if it is lost for good, run "
+                + $"CLUSTER FAILOVER TAKEOVER on {facts.AuthorOf(refusal.First)}: after such a move, FORCE can get "
+                + "too few votes.",
+            IsStated = true,
+            From = refusal.First.At,
+            To = refusal.Last,
+            Period = new IncidentPeriod(refusal.First.At, Until: null) { Basis = TimeBasis.Latest },
+            For = [new LogEvidence("Its replica says so.", facts.LinesOf([refusal.First]))],
+        };
+
+    /// <summary>Returns the other primaries that have reached themselves when a node moved; none for -1.</summary>
+    public static List<int> FindWhoLost(LogFacts facts, int node) =>
+    [
+        .. facts.Log.Events.Where(found => found.Kind == LogEventKind.AddressChanged && found.Author != node)
+            .Where(change => IsLasting(facts, change) && FindMoved(facts, change).Any(move => move.Subject == node))
+            .Select(change => change.Author).Distinct().Where(other => ReplicaCauses.IsPrimary(facts, other)).Order(),
+    ];
+
     /// <summary>Finds running nodes that were flagged because another one answered at their old address.</summary>
     /// <remarks>Valkey 9.1.0 does that at once, without a timeout or a majority.</remarks>
     public static Explanation? FindFalseFlags(LogFacts facts)

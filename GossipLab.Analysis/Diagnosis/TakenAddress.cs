@@ -97,7 +97,7 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
         // A node that finds itself at a saved address reports a new one for its own id.
         var hasReachedItself = near.Exists(one => one.Kind == LogEventKind.AddressChanged && one.Subject == taker);
         var primary = facts.Authors.Where(member => member != taker
-                && RefusingPrimaries.FindAddress(facts, member, change.At - Moment) == facts.AddressOf(change))
+                && facts.Addresses.Of(member, change.At - Moment) == facts.AddressOf(change))
             .Cast<int?>().FirstOrDefault();
         return primary is not null || hasReachedItself ? new TakenAddress(change, primary) : null;
     }

@@ -42,6 +42,12 @@ internal static class TlsFailures
     private static IEnumerable<List<LogEvent>> FindPeriods(LogFacts facts) =>
         LogFacts.Split(facts.Log.TlsErrors, MaxPause).Where(errors => errors.Count >= MinErrors);
 
+    // A log without its start need not have the address of its author.
+    private static string DescribeSame(LogFacts facts, int[] members) =>
+        members.Any(member => facts.Log.Members[member] is { HasLog: true, Addresses.Count: 0 })
+        && members.Any(member => !facts.Log.Members[member].HasLog && char.IsAsciiDigit(facts.NameOf(member)[0]))
+            ? " An address and a name in that list can be the same member." : "";
+
     // During a rollout, the members that are locked out change.
     private static string DescribeLatest(LogFacts facts, List<LogEvent> errors, int[] members)
     {
@@ -71,7 +77,7 @@ internal static class TlsFailures
                 ? $"The replication of {facts.NamesOf(members)} failed because of TLS. The cluster bus can fail for "
                     + "the same reason, without a line."
                 : $"Connections between {between} failed because of TLS. Requests and Raft need them, but the gossip "
-                    + $"does not.{DescribeLatest(facts, errors, members)}",
+                    + $"does not.{DescribeSame(facts, members)}{DescribeLatest(facts, errors, members)}",
             Advice = "The quoted lines have the reason. Compare the settings for TLS at both ends, and check the "
                 + $"authority, names and dates of their certificates.{scanner}",
             IsStated = true,

@@ -60,7 +60,7 @@ internal static class Witnesses
         return incident.Kind switch
         {
             FaultKind.Partition => absence is not (null or Absence.Down or Absence.Left),
-            FaultKind.Unknown => absence is not null,
+            FaultKind.Unknown => absence is not null || incident.IsStated,
             FaultKind.OldAddresses => absence is not (Absence.Down or Absence.Left),
 
             // Only the replica itself reports these, so nothing shows them once it is gone.

@@ -33,7 +33,7 @@ internal static class ConsulLog
         BeforeOwnPort = [" (LAN: "],
         InUseMarks = ["address already in use"],
         ForwardedMarks = ["rpc error making call: rpc error"],
-        ClientMarks = ["agent.client."],
+        ClientMarks = ["agent.client.", "agent.client:"],
         ServerMarks = ["agent.server."],
         EarlyStartMarks = ["agent.server."],
 
@@ -131,6 +131,7 @@ internal static class ConsulLog
             OfAuthor("restored user snapshot", LogEventKind.SnapshotRestored),
             OfAuthor("Installed remote snapshot", LogEventKind.SnapshotInstalled),
             OfAuthor("attempting bootstrap", LogEventKind.Bootstrapped),
+            OfAuthor("bootstrap only works on new clusters", LogEventKind.BootstrapFailed),
             OfAuthor("failed to get previous log", LogEventKind.FirstEntries) with { Condition = IsOfFirstTerm },
             OfAuthor("clearing log suffix", LogEventKind.EntriesDropped) with { Read = ReadDropped },
             new("deregistering member", LogEventKind.Reaped)

@@ -144,6 +144,8 @@ internal static class RedisLog
             OfId("FAIL message received from", LogEventKind.Failed) with { IsOnce = true },
             OfId("Clear FAIL state for node", LogEventKind.Joined) with { IsOnce = true },
             OfId("Failover auth granted to", LogEventKind.Mentioned),
+            OfAuthor(") > reqEpoch (", LogEventKind.VoteDeniedForEpoch),
+            OfAuthor(") > reqConfigEpoch (", LogEventKind.VoteDeniedForEpoch),
             OfId("myself as a replica of", LogEventKind.Mentioned),
             new(" is now a replica of node ", LogEventKind.RoleLearned)
             {

@@ -153,4 +153,23 @@ public sealed class FirewallTests
 
         Assert.StartsWith("s1 refuses connections, but it still ran at about 06:36:47.", cause.Title);
     }
+
+    // firewalld answers a closed port with "host prohibited", which Go reports as "no route to host".
+    [Fact]
+    public void No_route_to_a_server_that_the_gossip_reaches_is_a_blocked_port()
+    {
+        var cause = Assert.Single(Of("consul-firewall-prohibits-a-follower").Causes);
+
+        Assert.Equal(FaultKind.BlockedRaft, cause.Kind);
+        Assert.Contains("failed between n1 and n2. All of them went to n2.", cause.Title);
+    }
+
+    [Fact]
+    public void Servers_that_never_reach_each_other_get_the_advice_to_open_their_port() => Assert.Contains(
+        "no route to host", Assert.Single(Of("consul-firewalls-prohibit-all-servers").Incidents).Title);
+
+    // n2 gives up waiting for an answer of n3 a minute after it has joined the cluster of n3.
+    [Fact]
+    public void A_bootstrap_that_fails_loses_no_data() =>
+        Assert.Empty(Of("consul-firewall-prohibits-the-first-leader").DataWarnings);
 }

@@ -136,4 +136,37 @@ public sealed class LookalikeTests
     [Fact]
     public void An_accuser_that_others_accuse_too_is_looked_at_first() =>
         Assert.Contains("others accused n1 too", Of("consul-leader-loses-half-of-its-packets").Summary);
+
+    // n3 and n6 give up their slots, are removed and shut down. n2 refuses commands for 6 ms meanwhile.
+    [Fact]
+    public void A_refusal_of_milliseconds_is_no_divided_network()
+    {
+        var summary = Of("redis-shard-is-removed").Summary;
+
+        Assert.Contains("a slot seems to have had no owner", summary);
+        Assert.DoesNotContain("divided", summary);
+    }
+
+    [Fact]
+    public void A_tail_that_begins_within_a_start_shows_no_outage() =>
+        Assert.Empty(Of("valkey-tails-of-a-rolling-restart").Interruptions);
+
+    [Fact]
+    public void Servers_that_run_as_clients_are_found_without_their_starts() => Assert.Equal(
+        [FaultKind.DemotedServer, FaultKind.DemotedServer],
+        Of("consul-tails-of-two-servers-that-run-as-clients").Causes.Select(cause => cause.Kind));
+
+    [Fact]
+    public void A_log_with_only_a_rejected_configuration_is_not_called_empty()
+    {
+        var incidents = Of("consul-tail-has-only-a-rejected-configuration").Incidents;
+
+        Assert.Contains(incidents, incident => incident.Title == "n2 has stopped, and cannot start again.");
+        Assert.DoesNotContain(incidents.SelectMany(incident => incident.For),
+            evidence => evidence.Text.Contains("is empty", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_list_of_names_and_addresses_says_that_they_can_be_the_same() =>
+        Assert.Contains("can be the same member", Assert.Single(Of("consul-tails-of-a-rollout-of-tls").Causes).Title);
 }

@@ -44,7 +44,7 @@ public sealed class RecurrenceTests
 
     [Fact]
     public void A_server_whose_port_of_Raft_is_blocked_is_named() => Assert.Equal(
-        "Connections to the port of Raft timed out between server2 and other servers. The first timeout came at "
+        "Connections to the port of Raft timed out between server2 and other servers. The first of these came at "
             + "18:22:27, but server2 had stepped down as the leader before, which a block causes too.",
         CauseIn(Of("raft-port-blocked"), FaultKind.BlockedRaft).Title);
 

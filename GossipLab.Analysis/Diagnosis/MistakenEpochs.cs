@@ -1,0 +1,39 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// What a swap of addresses leaves behind. A node that dials the old address of a primary stores the config epoch of
+/// whoever answers there, if that is higher. It then denies its vote to the replicas of that primary, also after
+/// CLUSTER MEET and in a forced failover. Seen with Redis 8.8.0 and Valkey 9.1.0, where CLUSTER BUMPEPOCH mended it.
+/// </summary>
+internal static class MistakenEpochs
+{
+    private const int MinSwapped = 2;
+
+    /// <summary>Returns a warning if such a denial is the last word on an election; otherwise nothing.</summary>
+    public static IEnumerable<string> DescribeDenial(LogFacts facts) =>
+        from denial in facts.Log.Side.Of(LogEventKind.VoteDeniedForEpoch).TakeLast(1)
+        where !facts.Within(denial.At, facts.End).Any(EndsElection)
+        select $"{facts.AuthorOf(denial)} denied a replica its vote at {facts.TimeOf(denial.At)}, because it has a "
+            + "higher config epoch for those slots. CLUSTER FAILOVER FORCE is denied in the same way. Look up the "
+            + "slots in CLUSTER NODES there. If the primary of that replica has them, as after a swap of addresses, "
+            + "start it, or run CLUSTER FAILOVER TAKEOVER if it is lost. If another node has them, promote nobody.";
+
+    /// <summary>Returns a note if primaries have reached themselves, and no vote was denied yet.</summary>
+    public static IEnumerable<string> DescribeRisk(LogFacts facts)
+    {
+        int[] primaries =
+        [
+            .. facts.Log.Events.Where(one => one.Kind == LogEventKind.AddressChanged && one.Subject == one.Author)
+                .Select(found => found.Author).Distinct().Where(node => ReplicaCauses.IsPrimary(facts, node)).Order(),
+        ];
+        if (primaries.Length >= MinSwapped && !DescribeDenial(facts).Any())
+        {
+            yield return $"{facts.NamesOf(primaries)} can have stored a wrong config epoch when they moved, which "
+                + "blocks a later failover. Compare that column of CLUSTER NODES on all primaries. If a primary "
+                + "that runs has a lower one for itself than the others have for it, run CLUSTER BUMPEPOCH there.";
+        }
+    }
+
+    private static bool EndsElection(LogEvent found) => found.Kind is LogEventKind.Promoted or LogEventKind.Synchronized
+        or LogEventKind.Available or LogEventKind.Joined;
+}
