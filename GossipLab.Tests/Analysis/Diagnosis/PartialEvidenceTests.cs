@@ -141,7 +141,7 @@ public sealed class PartialEvidenceTests
 
     [Fact]
     public void A_blocked_port_of_Raft_is_part_of_the_state() =>
-        Assert.Contains("Raft with server1 still timed out", Of("consul-raft-blocked-client-killed").State?.Text);
+        Assert.Contains("Raft with server1 still failed", Of("consul-raft-blocked-client-killed").State?.Text);
 
     [Fact]
     public void A_node_that_starts_cut_off_does_not_blame_a_quiet_one()
