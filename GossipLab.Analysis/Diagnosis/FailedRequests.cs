@@ -186,8 +186,18 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             : $"{facts.NamesOf(Authors)} failed {facts.Between(From, last)}, last to {NameTargets(facts)}";
         return new Interruption(Authors, From, FindRepair(facts), isOngoing)
         {
-            Text = $"Requests of {failure}.{others} {end}{writes}{first}",
+            Text = $"Requests of {failure}.{DescribeEarlierEnds(facts)}{others} {end}{writes}{first}",
         };
+    }
+
+    // One of several servers can have been repaired.
+    private string DescribeEarlierEnds(LogFacts facts)
+    {
+        var ends = Attempts.GroupBy(found => found.Subject).Select(same => same.Last())
+            .Where(last => Attempts[^1].At - last.At > 2 * MaxAttempt).ToList();
+        return ends.Count == 0 || DescribeFirstTarget(facts).Length > 0 ? ""
+            : $" Those to {facts.NamesOf([.. ends.Select(last => last.Subject).Order()])} last failed at "
+                + $"{facts.TimeOf(ends.Max(last => last.At))}.";
     }
 
     private static List<LogEvent> FindUnexplained(LogFacts facts)

@@ -10,8 +10,15 @@ internal static class IdleReplicas
     public static IEnumerable<string> Describe(LogFacts facts)
     {
         var told = new HashSet<string?>();
+        var isDenied = MistakenEpochs.DescribeDenial(facts).Any();
         foreach (var member in FindIdle(facts).Where(member => FindDemotion(facts, member) is null))
         {
+            if (isDenied && facts.Log.Candidacies.Any(one => one.Author == member))
+            {
+                yield return $"The replica {facts.NameOf(member)} has asked for votes, but has not taken over.";
+                continue;
+            }
+
             var reason = ExplainIdleness(facts, member);
             var advice = LastCopies.HasStartedEmpty(facts, member)
                 ? "Bring the primary back with its data. Only if that is lost, run CLUSTER FAILOVER FORCE on the "

@@ -18,6 +18,12 @@ internal static class MistakenEpochs
             + "slots in CLUSTER NODES there. If the primary of that replica has them, as after a swap of addresses, "
             + "start it, or run CLUSTER FAILOVER TAKEOVER if it is lost. If another node has them, promote nobody.";
 
+    /// <summary>Adds to the advice for a lasting fault that the forced failover in it will not work.</summary>
+    public static LikelyCause WithAdvice(LogFacts facts, LikelyCause incident) => incident.Period.Until is null
+        && incident.Advice.Contains("FAILOVER FORCE", StringComparison.Ordinal) && DescribeDenial(facts).Any()
+            ? incident with { Advice = $"FORCE will not work here: see the note on the vote. {incident.Advice}" }
+            : incident;
+
     /// <summary>Returns a note if primaries have reached themselves, and no vote was denied yet.</summary>
     public static IEnumerable<string> DescribeRisk(LogFacts facts)
     {

@@ -69,7 +69,11 @@ internal static class UnroutedAddresses
             $"Either that address {@is} wrong or gone, or the route to it {@is} missing or blocked.";
 
         bool IsMove(LogEvent found) => found is { Kind: LogEventKind.Joined, IsAnnouncement: true, IsSecondPool: false }
-            && senders.Contains(found.Author) && LogAddress.Host(facts.AddressOf(found)) != host;
+            && (senders.Contains(found.Author) || IsLaterStart(found))
+            && LogAddress.Host(facts.AddressOf(found)) != host;
+
+        // Senders that have only answered its pings never listed it at that address.
+        bool IsLaterStart(LogEvent found) => found.Author == found.Subject && found.At > lines[^1].At;
 
         // The answers to its pings go to the same address.
         bool IsUnanswered(LogEvent found) => owners.Contains(found.Author)
