@@ -174,6 +174,8 @@ internal static class AbsenceSentences
                 byWhom.Length > 0 ? ($"is still {word}{byWhom}", $"are still {word}{byWhom}")
                     : ($"was back, but is still {word}", $"were back, but are still {word}"),
             Absence.StillFlagged => ($"runs, but is still {word}{byWhom}", $"run, but are still {word}{byWhom}"),
+            Absence.Reset when same.All(one => Resets.HasMetOthers(facts, one.Member)) =>
+                ("was reset, and is back without slots", "were reset, and are back without slots"),
             Absence.Reset => ("was reset, and is outside the cluster", "were reset, and are outside the cluster"),
             Absence.Retired => ("was replaced by a new server", "were replaced by new servers"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),

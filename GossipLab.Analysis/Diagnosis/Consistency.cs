@@ -48,6 +48,13 @@ internal static class Consistency
             return null;
         }
 
+        if (facts.Vacancies is [.., { Election: null }] && state.Absent is [] && causes is [_, ..] && !lasting.Any())
+        {
+            return "No fault that lasts explains the missing leader. An election can take half a minute after the "
+                + "last one has ended: copy the logs again. If there is still none, compare the addresses of the "
+                + "peers of Raft with those of the servers.";
+        }
+
         var refusing = facts.Authors.Except(state.Absent.Select(one => one.Member))
             .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
             .Where(member => !LastLines.MayBeFailed(facts, member)).ToList();

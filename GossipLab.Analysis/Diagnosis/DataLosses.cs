@@ -12,7 +12,7 @@ internal static class DataLosses
     public static IEnumerable<LogEvent> Find(LogFacts facts) => facts.Log.Program.ReportsProbes ? [] :
         from member in facts.Authors
         from run in LogFacts.Split(FindCopies(facts, member), ProblemPeriod.Pause).TakeLast(MaxTold)
-        from load in run.Where(load => HasReason(facts, load)).Take(1)
+        from load in run.Where(load => HasReason(facts, load) && !ClusterCreation.IsAt(facts, load.At)).Take(1)
         select load;
 
     /// <summary>Returns the warnings about lost data; empty if no lines suggest a loss.</summary>

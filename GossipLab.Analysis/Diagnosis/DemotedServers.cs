@@ -29,12 +29,15 @@ internal static class DemotedServers
         }
 
         bool IsResult(LikelyCause cause, LikelyCause demotion) => cause.Members.SequenceEqual(demotion.Members)
-            ? IsDuring(cause, demotion)
-            : cause.Members.Contains(demotion.Members[0]) && cause.Problems.All(problem => demotions
-                .Exists(one => one.Members[0] == problem.Subject && IsDuring(cause, one)));
+            ? IsDuring(cause.From, demotion)
+            : cause.Problems.Any(problem => IsOf(problem, demotion))
+                && cause.Problems.All(problem => demotions.Exists(one => IsOf(problem, one)));
 
-        static bool IsDuring(LikelyCause cause, LikelyCause demotion) => !(cause.From > demotion.Period.Until)
-            && (cause.From >= demotion.From - Restart || demotion.Period.Basis == TimeBasis.Open);
+        static bool IsOf(LogEvent problem, LikelyCause demotion) =>
+            problem.Subject == demotion.Members[0] && IsDuring(problem.At, demotion);
+
+        static bool IsDuring(TimeSpan at, LikelyCause demotion) => !(at > demotion.Period.Until)
+            && (at >= demotion.From - Restart || demotion.Period.Basis == TimeBasis.Open);
     }
 
     /// <summary>Returns a sentence if some are still clients at the end of the logs; otherwise null.</summary>

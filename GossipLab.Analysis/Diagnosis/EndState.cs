@@ -267,7 +267,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         {
             _ when !outage.IsOpen && !isUnanswered => null,
             _ when isUnanswered && shutdown is not null && cause is null => null,
-            { Kind: FaultKind.SecondPool } => null,
+            { Kind: FaultKind.SecondPool } or { Kind: FaultKind.DemotedServer, Period.Until: null } => null,
             _ when outage.IsOpen && shutdown is { } stop && IsOfLeave(facts, outage, stop) => null,
             _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
             _ when outage.IsOpen && facts.By(outage.Member).LastOrDefault().IsLoadFailure => Absence.Down,

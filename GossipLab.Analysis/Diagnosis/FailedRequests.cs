@@ -48,7 +48,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         // Without its later attempts, a time would seem to end while it lasts.
         var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall))
             .SelectMany(SplitByAgent).SelectMany(part => SplitAtElections(facts, part))
-            .Where(part => !blocks.Exists(block => IsDuring(part[^1], block)))
+            .Select(part => WithoutBlocked(facts, part, blocks)).Where(part => part.Count > 0)
             .Where(part => !causes.Any(cause => PartialPartitions.Explains(cause, part[^1])))
             .Where(part => !part.TrueForAll(attempt => causes.Any(cause => IsToClient(attempt, cause))));
         return [.. parts.Select(part => Of(facts, part)).Where(one => one.AreSeveral(facts))];
@@ -373,6 +373,19 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         facts.MembersAtHostOf(LogName.FindField(facts.Log.Texts[request.Line], "server").ToString());
 
     // A port that drops connections refuses none.
+    // A block between some servers does not explain why a client fails at another one too.
+    private static List<LogEvent> WithoutBlocked(LogFacts facts, List<LogEvent> attempts, List<LikelyCause> blocks)
+    {
+        if (!blocks.Exists(block => IsDuring(attempts[^1], block)))
+        {
+            return attempts;
+        }
+
+        var clients = attempts.Where(attempt => !blocks.Exists(block => block.Members.Any(attempt.Concerns)))
+            .Select(attempt => attempt.Author).Except(facts.AllServers).ToHashSet();
+        return attempts.FindAll(attempt => clients.Contains(attempt.Author));
+    }
+
     private static bool IsDuring(LogEvent attempt, LikelyCause block) =>
         attempt.Kind == LogEventKind.RequestTimeout && block.Members.Any(attempt.Concerns)
         && attempt.At >= block.From - Margin && attempt.At <= block.To + Margin;

@@ -7,6 +7,10 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class FailedSynchronizations
 {
     private const int MaxIncidents = 8;
+
+    // A replica that is refused a command tries again at once.
+    private const int ManyAttempts = 100;
+
     private const string Advice = "The warnings in the log of the replica have the reason: often maxclients, an ACL "
         + "or a failed save at the primary, the disk of the replica, lost packets or repl-timeout. Until "
         + "master_link_status is up, the replica has old data or none, so do not stop its primary.";
@@ -31,7 +35,8 @@ internal static class FailedSynchronizations
     [
         .. facts.Log.PrimaryReplies.GroupBy(found => found.Author)
             .SelectMany(own => SplitAtResults(facts, own))
-            .Where(replies => replies[^1].At - replies[0].At >= MinDuration && !IsTold(facts, causes, replies))
+            .Where(replies => replies[^1].At - replies[0].At >= MinDuration || replies.Count >= ManyAttempts)
+            .Where(replies => !IsTold(facts, causes, replies))
             .OrderBy(replies => replies[^1].At).TakeLast(MaxIncidents).Select(replies => Describe(facts, replies)),
     ];
 

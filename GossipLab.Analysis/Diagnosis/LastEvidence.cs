@@ -272,7 +272,7 @@ internal static class LastEvidence
             (true, 1) when IsUnflagged(facts, same[0]) && IsFlagUnlikely(facts, same[0]) =>
                 "refuses connections, but is not flagged as failed: a firewall may reject them, or it is down",
             (true, 1) when IsUnflagged(facts, same[0]) =>
-                "refuses connections, but is not flagged yet: it is down, or a firewall rejects them",
+                "refuses connections, but is not flagged so far: it is down, or a firewall rejects them",
             (true, 1) => "seems to be down: it refuses connections",
             (true, _) => "seem to be down: each refuses connections",
             (false, 1) => $"may be down: it refused connections {DescribeLastAttempt(facts, same)}",

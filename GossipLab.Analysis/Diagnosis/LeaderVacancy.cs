@@ -328,6 +328,13 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             return this;
         }
 
+        // A leader that has taken the votes of the others, as after a move, needs none of them.
+        if (facts.Log.VoteChanges.LastOf(found => found.Author == Leader && found.At <= since + Moment)
+            is { Kind: LogEventKind.NonVoterAdded })
+        {
+            return this;
+        }
+
         var misses = facts.Log.Elections.Concat(facts.Log.KnownLeaders)
             .Where(found => found.At > since && found.At < End.At).OrderBy(found => found.At).Reverse()
             .TakeWhile(found => found.Kind == LogEventKind.LeaderMissing).Reverse();

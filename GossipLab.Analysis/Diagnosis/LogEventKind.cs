@@ -482,4 +482,7 @@ public enum LogEventKind
 
     /// <summary>The author cannot form a new cluster, because it is a member of one already.</summary>
     BootstrapFailed,
+
+    /// <summary>A node reports other slots for itself than the author has stored for it.</summary>
+    SlotsDiffer,
 }

@@ -298,7 +298,7 @@ internal static class LogHealth
 
     private static string? FindDoubtOfReplicas(LogFacts facts) =>
         ReplicaCauses.FindDoubt(facts) ?? ReplicationPeers.DescribeRepaired(facts) ?? FindTooFew(facts)
-        ?? DataLosses.FindDoubt(facts);
+        ?? DataLosses.FindDoubt(facts) ?? UnassignedSlots.FindLastingMismatch(facts);
 
     private static string DescribeQuiet(LogFacts facts) =>
         GossipTrouble.HasAccusation(facts) ? "Nobody was declared failed" : "No known line shows a suspicion";
@@ -368,7 +368,7 @@ internal static class LogHealth
         var needsMajority = facts.Log.Events.Any(found => found.Kind == LogEventKind.Available);
         var link = needsMajority ? " A cut link between just two nodes can leave no line at all, and so can a pause "
             + "or a blocked port on which no majority agrees, a replica that announces a wrong address or was "
-            + "forgotten, or a failure of all nodes at once." : "";
+            + "forgotten, deleted keys, or a failure of all nodes at once." : "";
 
         // Without probes, the lines do not even tell how many nodes there are.
         return facts.Authors.Count == facts.MemberCount && facts.Log.Program.ReportsProbes ? ""

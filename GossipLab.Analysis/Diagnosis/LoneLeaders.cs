@@ -155,6 +155,20 @@ internal static class LoneLeaders
         select $"{facts.NamesOf(servers)} took the peers of Raft from peers.json "
             + $"{facts.Between(together[0].At, line.At)}. {risk}";
 
+    /// <summary>Warns of each server that misses itself among the peers that it has taken from peers.json.</summary>
+    public static IEnumerable<string> DescribeFailedRecovery(LogFacts facts) =>
+        from found in RaftPort.FindExclusions(facts)
+        where FollowsRecovery(facts, found)
+        select $"The recovery of {facts.AuthorOf(found)} has failed: it is not among the voters that it took from "
+            + "peers.json, so it starts no election. The id in that file has to be the one in node-id in its data "
+            + "folder. Stop it, write the file again, and start it, before you bring back other servers.";
+
+    /// <summary>Returns whether the process that writes a line has just taken its peers from peers.json.</summary>
+    public static bool FollowsRecovery(LogFacts facts, LogEvent line) => facts.Log.Side.Of(LogEventKind.PeersRecovered)
+        .Any(recovery => recovery.Author == line.Author && recovery.At <= line.At
+            && line.At - recovery.At <= ProblemPeriod.Pause
+            && !facts.Log.Elections.Any(found => found.IsElection && found.At > recovery.At));
+
     private static IEnumerable<LogEvent> FindRecoveries(LogFacts facts) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
         .TakeLast(1).Where(alone => IsRecovery(facts, alone));
 

@@ -18,7 +18,7 @@ internal static class MassRestarts
             EndKind.Restarted when ends.Exists(end => facts.Starts.MayHideShutdown(end.Restart)) =>
                 ($" {StoppedProcesses.LateLog}", $"{Common} If it was planned, restart {inTurn}"),
             EndKind.Restarted => ($" {NoShutdown}", Common),
-            _ => ("", $"Restart {inTurn}"),
+            _ => ("", $"If the cluster has to serve meanwhile, restart {inTurn}"),
         };
         return new LikelyCause(FaultKind.MassRestart, members)
         {

@@ -246,7 +246,8 @@ internal static class RaftPort
     /// <summary>Returns what the lines of Raft show beside the causes.</summary>
     public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes)
     {
-        foreach (var found in FindExclusions(facts).Take(MaxNotes))
+        var excluded = FindExclusions(facts).Where(found => !LoneLeaders.FollowsRecovery(facts, found));
+        foreach (var found in excluded.Take(MaxNotes))
         {
             yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {facts.TimeOf(found.At)}, "
                 + "and no election follows. Only a leader can give a vote to a new server, or to one that it has "
@@ -320,7 +321,8 @@ internal static class RaftPort
         $"At least {LogFacts.Count(refusals.Count, "connection")} to the port of Raft refused: no process listened.",
         facts.LinesOf(refusals));
 
-    private static IEnumerable<LogEvent> FindExclusions(LogFacts facts) => facts.Log.RaftExclusions.Reverse()
+    /// <summary>Returns the lines in which running servers have no vote, if no election follows.</summary>
+    public static IEnumerable<LogEvent> FindExclusions(LogFacts facts) => facts.Log.RaftExclusions.Reverse()
         .DistinctBy(found => found.Author)
         .Where(found => OwnLines.FindFinalShutdown(facts, found.Author) is null && LacksLeaderSince(facts, found));
 

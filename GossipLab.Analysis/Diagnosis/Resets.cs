@@ -8,6 +8,7 @@ internal static class Resets
 {
     private const string Advice = "If you meant to remove it, check that its slots have an owner and its shard a "
         + "replica. If it was a mistake, and its old id still has slots, run CLUSTER FAILOVER FORCE on its replica. "
+        + "A primary can be reset only without keys, so that one may be empty too: check INFO keyspace. "
         + "Then add the node again (CLUSTER MEET, CLUSTER REPLICATE), and remove an old id that is still listed "
         + "(CLUSTER FORGET).";
 
@@ -58,6 +59,11 @@ internal static class Resets
         where cause is { Kind: FaultKind.NodeReset, Period.Until: null }
         where OwnLines.FindFinalShutdown(facts, cause.Members[0]) is null
         select new AbsentMember(cause.Members[0], Absence.Reset, cause.Period.Start);
+
+    /// <summary>Returns whether a node that was reset knows the others again, and misses only its own slots.</summary>
+    /// <remarks>After a soft reset, the others of Valkey 9.1.0 send MEET by themselves.</remarks>
+    public static bool HasMetOthers(LogFacts facts, int member) => FindLast(facts, member) is { } reset
+        && facts.Log.Side.Of(LogEventKind.SlotsUnserved).Any(one => one.Author == member && one.At > reset.At + Moment);
 
     /// <summary>Returns the last reset of a node; null if its log shows none.</summary>
     public static LogEvent? FindLast(LogFacts facts, int member) =>

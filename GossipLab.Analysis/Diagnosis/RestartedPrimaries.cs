@@ -131,6 +131,8 @@ internal static class RestartedPrimaries
 
         var lines = facts.Log.StandaloneStarts.Where(found => found.Author == first.Author && found.At >= first.At);
         var condition = missed.IsOpen ? "" : "If it recurs: ";
+        var loss = facts.Next(first.Author, LogEventKind.Synchronized, first.At) is null ? ""
+            : " What clients wrote to it meanwhile was dropped when it became a replica.";
         var result = (WasMissedBefore: missed.From <= first.At + Settling, missed.IsOpen) switch
         {
             (true, true) => "it does not rejoin",
@@ -145,8 +147,9 @@ internal static class RestartedPrimaries
         var cause = new LikelyCause(FaultKind.NeverJoined, [first.Author])
         {
             Title = $"{facts.AuthorOf(first)} was started without cluster mode at {facts.TimeOf(first.At)}, so "
-                + $"{result}.",
-            Advice = $"{condition}Turn cluster-enabled on, and restart it.{before}",
+                + $"{result}.{loss}",
+            Advice = $"{condition}It accepts writes for any slot, and drops them if it returns as a replica: export "
+                + $"what clients have written to it. Then turn cluster-enabled on, and restart it.{before}",
             IsStated = true,
             Period = new IncidentPeriod(first.At, missed.IsOpen ? null : missed.End),
             For = [new("That start reports the mode.", facts.LinesOf(lines.Take(1)))],

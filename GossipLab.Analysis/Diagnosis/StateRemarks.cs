@@ -72,6 +72,7 @@ internal static class StateRemarks
         .. Rescues(StaleReplicas.DescribeSuccessions(facts, state)),
         .. Rescues(LoneLeaders.FindCautions(facts, causes)),
         .. Warnings(LoneLeaders.DescribeWithoutOthers(facts, state)),
+        .. Warnings(LoneLeaders.DescribeFailedRecovery(facts)),
         .. Warnings(MistakenEpochs.DescribeDenial(facts)),
         .. Warnings(FailedHandovers.DescribeTimeouts(facts)),
         .. Rescues(StaleReplicas.DescribeAway(facts, causes, state).Any() ? [] : FailedHandovers.DescribeLags(facts)),

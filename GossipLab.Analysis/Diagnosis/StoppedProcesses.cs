@@ -203,6 +203,7 @@ internal static class StoppedProcesses
             _ when ends is [{ Outage: { } outage, Shutdown: { } stop }, ..] && members.Length == 1
                 && SawLeave(facts, outage, stop) =>
                 $". Others saw it leave; {facts.NamesOf([.. outage.Listers.Order()])} took that for a failure.",
+            _ when ends.TrueForAll(end => end.IsUnheard) => ", and others missed the majority meanwhile.",
             _ when failed.Length == 0 => ", and missed some pings.",
             _ when failed.Length < members.Length => $", and others took {facts.NamesOf(failed)} for failed.",
             _ => ", and others took that for a failure.",

@@ -16,8 +16,23 @@ internal static class UnassignedSlots
         + "primary runs and was forgotten, wait a minute, then run CLUSTER MEET there with its address. Otherwise run "
         + "CLUSTER ADDSLOTS on the primary that has their keys.";
 
+    private static readonly TimeSpan MismatchPause = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan SameStep = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns a sentence if nodes differ about the slots of another until the end; otherwise null.</summary>
+    /// <remarks>Valkey 9.1.0 writes that for each ping. After a failover or a move of slots, it ends at once.</remarks>
+    public static string? FindLastingMismatch(LogFacts facts)
+    {
+        var lines = facts.Log.Side.Of(LogEventKind.SlotsDiffer).Where(found => found.Line >= 0).ToList();
+        var ofLast = lines.Where(found => found.Address == lines[^1].Address);
+        return LogFacts.Split(ofLast, MismatchPause) is [.., [var first, .., var last]]
+            && last.At - first.At > MismatchPause && facts.End - last.At <= MismatchPause
+                ? $"From {facts.TimeOf(first.At)} on, a node has reported other slots than the others have for it, as "
+                    + "after a reset. Those slots may not be served. Compare CLUSTER NODES there and on another node: "
+                    + $"\"{facts.Log.Texts[last.Line]}\"."
+                : null;
+    }
 
     /// <summary>Returns the refusals for slots that are not served, although their author knows no failure.</summary>
     public static HashSet<LogEvent> FindRefusals(ClusterLog log)

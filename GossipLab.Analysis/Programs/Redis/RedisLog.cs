@@ -160,6 +160,10 @@ internal static class RedisLog
             OfAuthor("there is no inbound link for it", LogEventKind.NoInboundLink),
             OfAuthor("I am part of a minority partition", LogEventKind.InMinority),
             OfAuthor("At least one hash slot is not served", LogEventKind.SlotsUnserved),
+            OfAuthor("Mismatch in topology information for sender node ", LogEventKind.SlotsDiffer) with
+            {
+                Read = (message, before, after) => ReadAddress(message, before, after[(after.IndexOf('(') + 1)..]),
+            },
             OfAuthor("I have keys for unassigned slot", LogEventKind.SlotClaimed),
             OfAuthor("Deleting keys in dirty slot", LogEventKind.SlotEmptied),
             OfAuthor("slots are now owned by target node", LogEventKind.SlotExported),

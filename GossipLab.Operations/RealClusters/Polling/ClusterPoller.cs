@@ -207,6 +207,12 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
                     continue;
                 }
 
+                if (answer.Answer.Problem is not null && Cluster.Member(answer.Number).Address != answer.Asked.Address)
+                {
+                    _schedule.OnAnswered(answer.Number, Now); // It has moved meanwhile.
+                    continue;
+                }
+
                 var update = Apply(answer.Number, answer.Answer);
                 UpdateReport(isUrgent: update is not { Changes: [], Found: [], IsFirst: false, Problem: null });
                 yield return update;

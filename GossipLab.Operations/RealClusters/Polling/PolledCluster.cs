@@ -86,7 +86,7 @@ internal sealed class PolledCluster
             }
             else if (HasMoved(_rows[number], member))
             {
-                _rows[number].Member = member;
+                _rows[number].MoveTo(member);
                 moved.Add(number);
             }
         }
@@ -255,6 +255,22 @@ internal sealed class PolledCluster
         public Vacancy Vacancy { get; set; }
 
         public List<PolledBelief> Beliefs { get; } = [];
+
+        private bool HasMoved { get; set; }
+
+        // A failure at the old address tells nothing about the new one. But a member that is listed at two addresses,
+        // and answers at neither, must not be awaited for ever, and old beliefs must not pass for current ones.
+        public void MoveTo(PolledMember moved)
+        {
+            if (Problem is not null)
+            {
+                var isAwaited = AnsweredAt is null && !HasMoved;
+                Problem = isAwaited ? null : ReachProblem.Other($"it did not answer at {Member.Address}");
+            }
+
+            Member = moved;
+            HasMoved = true;
+        }
     }
 }
 

@@ -435,7 +435,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
                     + $"replaced, one that has left or was removed also counts as missing: {Join(facts.LeftServers)}.",
                 { Left.Count: > 0 } => names,
                 _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
-                    + "for it in the logs.",
+                    + "for it in the logs. One that was started as a client counts as missing too.",
             };
             return $"The cluster lists {Fewer(facts.MissingServers, "server")} than its bootstrap_expect.{overlap}";
         }

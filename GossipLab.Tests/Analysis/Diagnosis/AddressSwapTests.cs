@@ -32,6 +32,10 @@ public sealed class AddressSwapTests
         Assert.Contains(Of(recording).Cautions, text => text.StartsWith("n2 denied a replica its vote", Ordinal)
             && text.Contains("FORCE is denied in the same way", Ordinal));
 
+    [Fact]
+    public void The_advice_does_not_offer_the_forced_failover_that_is_denied() => Assert.Contains(
+        "FORCE will not work here", Assert.Single(Of("redis-vote-is-denied-after-a-swap-and-a-meet").Causes).Advice);
+
     // After CLUSTER BUMPEPOCH on both, the replica of n1 took over by itself.
     [Fact]
     public void Primaries_that_have_met_again_get_a_note_on_their_epochs() => Assert.Contains(

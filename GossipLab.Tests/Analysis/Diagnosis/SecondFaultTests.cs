@@ -106,7 +106,7 @@ public sealed class SecondFaultTests
 
     [Fact]
     public void A_refusal_that_no_flag_confirms_does_not_put_a_primary_down_in_the_headline() => Assert.Contains(
-        "refuses connections, but is not flagged yet: it is down, or a firewall rejects them",
+        "refuses connections, but is not flagged so far: it is down, or a firewall rejects them",
         Of("valkey-replica-rejected").State!.Headline);
 
     [Fact]

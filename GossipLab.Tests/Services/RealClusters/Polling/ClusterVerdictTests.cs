@@ -108,7 +108,7 @@ public sealed class ClusterVerdictTests
         Assert.Equal("Down: 2 servers are missing. Servers that answer: 1 of 3. Unless Raft has removed missing "
             + "ones, that is no majority: ask for the leader. The cluster lists 2 fewer servers than its "
             + "bootstrap_expect. A server that has left counts as missing. One that was removed leaves no name in the "
-            + "list: look for it in the logs.",
+            + "list: look for it in the logs. One that was started as a client counts as missing too.",
             TextOf(Round([server], answering: server)));
     }
 

@@ -88,6 +88,28 @@ public sealed class PolledClusterTests
     }
 
     [Fact]
+    public void A_failure_at_the_old_address_is_not_shown_for_the_new_one()
+    {
+        _cluster.OnFailed(1, ReachProblem.TimedOut);
+
+        _cluster.Add([Alive("n1") with { Address = "10.0.0.2:7946" }]);
+
+        Assert.Null(_cluster.ProblemOf(1));
+    }
+
+    [Fact]
+    public void The_old_beliefs_of_a_member_that_has_moved_are_not_current()
+    {
+        Answer(1, [Alive("n1")], At(1));
+        _cluster.OnFailed(1, ReachProblem.TimedOut);
+
+        _cluster.Add([Alive("n1") with { Address = "10.0.0.2:7946" }]);
+
+        Assert.False(_cluster.IsCurrent(1));
+        Assert.Equal($"it did not answer at {Alive("n1").Address}", _cluster.ProblemOf(1));
+    }
+
+    [Fact]
     public void A_name_is_listed_at_a_second_address_while_it_answers_at_the_first()
     {
         Answer(1, [Alive("n1")], At(1));

@@ -1,0 +1,76 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// Repairs that work only in part, fail, or cost data. Recorded from Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+public sealed class IncompleteRepairTests
+{
+    // n1 took 1,500 writes without cluster mode, and had none of them after its return.
+    [Fact]
+    public void Writes_to_a_node_without_cluster_mode_are_said_to_be_dropped()
+    {
+        const string Recording = "redis-primary-takes-writes-without-cluster-mode";
+
+        Assert.Contains("export what clients have written", CopiedAt(Recording, "16:50:55").Causes[0].Advice);
+        Assert.Contains("was dropped when it became a replica", Assert.Single(Of(Recording).Causes).Title);
+    }
+
+    // The logs of n4 and n5 count for one node, which seems to copy an empty primary twice.
+    [Fact]
+    public void The_first_copies_of_two_nodes_with_one_id_are_no_loss() =>
+        Assert.Empty(Of("redis-replica-starts-with-the-id-of-another").DataWarnings);
+
+    [Fact]
+    public void A_primary_that_the_others_meet_again_after_its_reset_is_not_outside() => Assert.Contains(
+        "n1 was reset, and is back without slots", Of("valkey-primary-is-met-again-after-a-soft-reset").State?.Text);
+
+    [Fact]
+    public void The_logs_of_the_others_do_not_pass_as_healthy_after_such_a_reset()
+    {
+        var lines = LinesOf("sequences/valkey-primary-is-met-again-after-a-soft-reset");
+
+        var diagnosis = Diagnose(TextOf(lines.Where(line => line.Author != "n1")));
+
+        Assert.Contains("has reported other slots than the others have for it", diagnosis.Summary);
+    }
+
+    // n5 reaches no server. The firewall of n3, which it had met too, is repaired.
+    [Fact]
+    public void A_client_that_fails_at_all_servers_keeps_an_incident_of_its_own() => Assert.StartsWith(
+        "Look at the firewall of n5:",
+        Of("consul-client-stays-blocked-after-a-server-is-repaired").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void The_last_failure_at_a_repaired_server_is_dated() => Assert.Contains(
+        Of("consul-one-of-two-rejecting-servers-is-repaired").Interruptions,
+        one => one.Text.Contains("Those to n2 last failed at", StringComparison.Ordinal));
+
+    [Fact]
+    public void An_address_without_a_route_is_over_once_its_member_starts_at_another() => Assert.All(
+        Of("consul-unrouted-address-is-corrected").Incidents,
+        incident => Assert.Equal(IncidentStatus.Over, incident.Period.Status));
+
+    [Fact]
+    public void No_port_is_blamed_if_the_WAN_pool_misses_only_servers_that_run_as_clients() => Assert.DoesNotContain(
+        Of("consul-two-servers-restart-as-clients-in-pod-logs").Causes, cause => cause.Kind == FaultKind.SecondPool);
+
+    // n1 committed a write at 16:51:13, while the others found no leader.
+    [Fact]
+    public void Servers_without_a_vote_do_not_show_that_there_was_no_leader() => Assert.Contains(
+        Of("consul-moved-leader-takes-the-other-votes").Interruptions,
+        one => one.Text.Contains("15.1 s: n1, the leader, stepped down at 16:51:17", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_missing_leader_has_a_next_step_when_all_incidents_are_over() => Assert.Contains(
+        Of("consul-leader-steps-down-as-a-moved-server-returns").Notes,
+        note => note.StartsWith("No fault that lasts explains the missing leader", StringComparison.Ordinal));
+
+    // With the right id, the same recovery brought writes back.
+    [Fact]
+    public void A_recovery_without_the_own_id_is_told_as_failed() => Assert.Contains(
+        Of("consul-peers-file-has-a-wrong-id").Cautions,
+        text => text.StartsWith("The recovery of n1 has failed", StringComparison.Ordinal));
+}
