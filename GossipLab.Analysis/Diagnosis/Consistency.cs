@@ -42,19 +42,24 @@ internal static class Consistency
             return doubt;
         }
 
-        var lasting = causes.Where(cause => cause.Period.Until is null);
-        if (facts.Log.IsFiltered || lasting.Any(cause => !IsEnd(cause) && cause.Kind != FaultKind.FrozenProcess))
+        var lasting = causes.FindAll(cause => cause.Period.Until is null);
+        if (facts.Log.IsFiltered || lasting.Exists(cause => !IsEnd(cause) && cause.Kind != FaultKind.FrozenProcess))
         {
             return null;
         }
 
-        if (facts.Vacancies is [.., { Election: null }] && state.Absent is [] && causes is [_, ..] && !lasting.Any())
+        if (facts.Vacancies is [.., { Election: null }] && state.Absent is [] && causes is [_, ..] && lasting is [])
         {
             return "No fault that lasts explains the missing leader. An election can take half a minute after the "
                 + "last one has ended: copy the logs again. If there is still none, compare the addresses of the "
                 + "peers of Raft with those of the servers.";
         }
 
+        return FindUnexplainedRefusals(facts, state);
+    }
+
+    private static string? FindUnexplainedRefusals(LogFacts facts, EndState state)
+    {
         var refusing = facts.Authors.Except(state.Absent.Select(one => one.Member))
             .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
             .Where(member => !LastLines.MayBeFailed(facts, member)).ToList();

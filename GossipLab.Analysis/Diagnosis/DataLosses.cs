@@ -46,7 +46,10 @@ internal static class DataLosses
         warnings.AddRange(replaced);
         warnings.AddRange(TakeoverSplits.DescribeLoss(facts));
         List<DataWarning> ofServers =
-            [.. EmptyServers.DescribeLoss(facts).Select(AsTotal), .. LoneLeaders.DescribeLoss(facts)];
+        [
+            .. EmptyServers.DescribeLoss(facts).Select(AsTotal), .. LoneLeaders.DescribeLoss(facts),
+            .. LoneLeaders.DescribeMixedData(facts),
+        ];
         var inferred = NewClusters.DescribeLoss(facts).Select(AsTotal).Concat(EmptyServers.DescribeStaleLeader(facts))
             .Concat(DroppedEntries.DescribeLoss(facts)).Concat(EmptyServers.DescribeEmptyVoter(facts));
         foreach (var warning in inferred)

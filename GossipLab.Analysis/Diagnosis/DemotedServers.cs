@@ -49,6 +49,12 @@ internal static class DemotedServers
         return members.Length == 0 ? null : $"{facts.NamesOf(members)} {what}.";
     }
 
+    /// <summary>Returns whether a server runs as a client, and only the ports of a server miss it.</summary>
+    public static bool IsQuietClient(LogFacts facts, IReadOnlyList<LikelyCause> causes, int member) => causes.Any(
+        cause => cause is { Kind: FaultKind.DemotedServer, Period.Until: null } && cause.Members[0] == member
+            && !facts.About(member, cause.From + Restart, facts.End)
+                .Any(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Suspicion)));
+
     /// <summary>Returns whether a line is the one in which a client lists itself as it starts.</summary>
     public static bool IsStartOfClient(ClusterLog log, LogEvent found) =>
         found is { Kind: LogEventKind.Joined, Line: >= 0 } && found.Subject == found.Author

@@ -178,6 +178,7 @@ internal static class DiagnosisSteps
         causes.AddRange(BlockedBusPorts.Find(facts, causes));
         causes.AddRange(LoopbackAddresses.Find(facts));
         causes.AddRange(FindLocalFaults(facts));
+        causes.AddRange(DeniedAgents.Find(facts));
         causes.AddRange(ShardDowntimes.FindIncidents(facts, causes));
         causes.AddRange(TakenAddress.FindIncidents(facts));
         causes.AddRange(StrandedNodes.Find(facts, causes));
@@ -230,6 +231,7 @@ internal static class DiagnosisSteps
         others.AddRange(UnreliableMembers.Find(facts, [.. causes, .. others]));
         others.AddRange(LoneSuspicions.Find(facts, [.. causes, .. others]));
         others.AddRange(LastTimeouts.Find(facts, state, [.. causes, .. others]));
+        others.AddRange(StalledFollowers.FindIncidents(facts, state, [.. causes, .. others]));
         others.AddRange(CutsAfterStarts.Find(facts, [.. causes, .. others]));
         others.AddRange(CommonLosses.Find(facts, [.. causes, .. others]));
         others.AddRange(ReplicationPeers.FindRepaired(facts, [.. causes, .. others]));
@@ -243,6 +245,7 @@ internal static class DiagnosisSteps
         .. OwnFaults.Describe(facts, state, isLasting: false),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
         .. UnseenPromotions.Describe(facts),
+        .. UnnoticedPrimaries.Describe(facts, state),
         .. RejectedReplicas.Describe(facts),
         .. NewAddresses.DescribeConfirmed(facts),
         .. MistakenEpochs.DescribeRisk(facts),

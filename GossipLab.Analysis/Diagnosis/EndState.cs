@@ -86,7 +86,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         absent.RemoveAll(one => one.Kind == Absence.ListedAsFailed && outside.Exists(own => own.Member == one.Member));
         absent = [.. absent.UnionBy(outside, one => one.Member)];
         absent.AddRange(UnjoinedMembers.Find(facts, absent));
-        absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
+        absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)])
+            .Where(one => !DemotedServers.IsQuietClient(facts, causes, one.Member)));
         absent.AddRange(TotalOutages.FindUnstarted(facts, absent));
         absent.AddRange(Recoveries.FindUnrecovered(facts, absent));
         List<AbsentMember> running = [.. Resets.FindOutside(facts, causes)];

@@ -118,8 +118,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             _ => [.. Authors.Union(Servers).Order()],
         };
         var isRefused = Attempts[0].Kind == LogEventKind.RequestRefused;
-        var hasNoRoute = Attempts.Exists(one => one.Line >= 0 && LogPhrase.NoRoute.IsIn(facts.Log.Texts[one.Line]));
-        var result = (isRefused, hasNoRoute) switch
+        var result = (isRefused, facts.HaveNoRoute(Attempts)) switch
         {
             (true, _) => "were refused",
             (_, true) => "got \"no route to host\", which a firewall can answer",
@@ -136,8 +135,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         return new LikelyCause(FaultKind.Unknown, members)
         {
             Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {NameTargets(facts)} "
-                + $"{result}. No known line shows that the gossip missed them, so the port for requests may be "
-                + "blocked."
+                + $"{result}. {DescribePorts(facts)}"
                 + DescribeFirstTarget(facts) + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}{further}: the port in the quoted lines has to "
                 + $"be open for TCP at both ends, so the rule can also be at the other one.{first} Check also that the "
@@ -189,6 +187,12 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             Text = $"Requests of {failure}.{DescribeEarlierEnds(facts)}{others} {end}{writes}{first}",
         };
     }
+
+    private string DescribePorts(LogFacts facts) => facts.Within(From - Margin, Attempts[^1].At + Margin)
+        .Any(found => found is { IsSync: true, Kind: LogEventKind.ConnectionTimeout }
+            && Attempts.Exists(one => one.Author == found.Author && one.Subject == found.Subject))
+        ? "A connection of the gossip failed too, so more than the port for requests seems to be blocked."
+        : "No known line shows that the gossip missed them, so the port for requests may be blocked.";
 
     // One of several servers can have been repaired.
     private string DescribeEarlierEnds(LogFacts facts)

@@ -35,10 +35,13 @@ internal static class FailedSynchronizations
     [
         .. facts.Log.PrimaryReplies.GroupBy(found => found.Author)
             .SelectMany(own => SplitAtResults(facts, own))
-            .Where(replies => replies[^1].At - replies[0].At >= MinDuration || replies.Count >= ManyAttempts)
-            .Where(replies => !IsTold(facts, causes, replies))
+            .Where(replies => IsLong(facts, replies) && !IsTold(facts, causes, replies))
             .OrderBy(replies => replies[^1].At).TakeLast(MaxIncidents).Select(replies => Describe(facts, replies)),
     ];
+
+    private static bool IsLong(LogFacts facts, List<LogEvent> replies) => replies[^1].At - replies[0].At >= MinDuration
+        || (replies.Count >= ManyAttempts && replies[^1].At - replies[0].At >= MaxRetry
+            && facts.End - replies[^1].At <= MaxRetry);
 
     private static List<List<LogEvent>> SplitAtResults(LogFacts facts, IEnumerable<LogEvent> replies)
     {

@@ -33,9 +33,10 @@ internal static class LastTimeouts
 
         var ends = RaftPort.FindEnds(timeouts);
         var between = ends is [_] ? $"{facts.NamesOf(ends)} and others" : facts.NamesOf(ends);
+        var verb = facts.HaveNoRoute(timeouts) ? "failed" : "timed out";
         yield return new LikelyCause(FaultKind.Unknown, ends)
         {
-            Title = $"Connections between {between} timed out in the last minute of the logs. No cause was found.",
+            Title = $"Connections between {between} {verb} in the last minute of the logs. No cause was found.",
             Advice = "Check the routes and firewall rules between the ends of the quoted connections. Other members "
                 + "pass on their pings, so the list of members need not show a cut.",
             IsStated = true,

@@ -129,6 +129,9 @@ public enum FaultKind
     /// <summary>A server was started again as a client, so it no longer votes.</summary>
     DemotedServer,
 
+    /// <summary>The servers deny the own requests of an agent, because its token is missing or unknown.</summary>
+    AccessDenied,
+
     /// <summary>A member was taken for failed, and no cause was found.</summary>
     Unknown,
 }

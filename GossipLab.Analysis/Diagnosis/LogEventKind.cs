@@ -485,4 +485,7 @@ public enum LogEventKind
 
     /// <summary>A node reports other slots for itself than the author has stored for it.</summary>
     SlotsDiffer,
+
+    /// <summary>The ACLs deny a request that the author has sent for itself.</summary>
+    AgentDenied,
 }

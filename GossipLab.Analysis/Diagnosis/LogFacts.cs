@@ -219,6 +219,10 @@ internal sealed class LogFacts
     /// <summary>Returns the members that have announced the host of an address.</summary>
     public IEnumerable<int> MembersAtHostOf(string endpoint) => MembersByHost[LogAddress.Host(endpoint)];
 
+    /// <summary>Returns whether some failed connection got "no route to host", which is no timeout.</summary>
+    public bool HaveNoRoute(IEnumerable<LogEvent> failures) =>
+        failures.Any(found => found.Line >= 0 && LogPhrase.NoRoute.IsIn(Log.Texts[found.Line]));
+
     /// <summary>Returns names as a list in a sentence, for example "n1, n2 and n3".</summary>
     public string NamesOf(IReadOnlyList<int> members) => List([.. members.Select(NameOf)]);
 

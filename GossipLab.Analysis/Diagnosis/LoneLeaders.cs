@@ -97,6 +97,14 @@ internal static class LoneLeaders
             .Concat(FindRecoveries(facts).Where(alone => FindEnd(facts, alone) is null
                 && servers.All(server => IsAwaySince(facts, server, alone.At))))
             .FirstOf(alone => !down.Contains(alone.Author) && FindOthers(facts, alone).Intersect(servers).Any());
+        if (leader is { } empty && HasStartedEmpty(facts, empty))
+        {
+            var name = facts.NameOf(empty.Author);
+            return $"{name} leads a new, empty cluster. To get the old keys back, stop {name} and move its data folder "
+                + $"aside, start {facts.NamesOf(servers)} with their data, and then start {name} without bootstrap "
+                + "mode. Do not start them while it runs: the servers can end up with different keys.";
+        }
+
         if (leader is { } lone)
         {
             return $"Do not just start a server with its old data: {facts.NameOf(lone.Author)} leads without it. To "
@@ -128,6 +136,29 @@ internal static class LoneLeaders
         {
             HasRescue = true,
         };
+
+    /// <summary>Warns if a server has begun a new cluster, and has added others with the data of the old.</summary>
+    /// <remarks>In 2 of 2 runs they kept their old keys, and lacked the first ones of the new cluster.</remarks>
+    public static IEnumerable<DataWarning> DescribeMixedData(LogFacts facts) =>
+        from alone in facts.Log.Side.Of(LogEventKind.ElectedAlone).TakeLast(1)
+        where HasStartedEmpty(facts, alone) && !IsOverturned(facts, alone)
+        let old = Array.FindAll(FindOthers(facts, alone), server =>
+            facts.By(server).LastOf(found => found.Kind == LogEventKind.Started) is { Number: not 0 } start
+            && start.At > alone.At - Starting)
+        let addition = FindAddition(facts, alone)
+        where old.Length > 0 && addition is not null
+        select new DataWarning(alone.At, $"Data may be lost: {facts.AuthorOf(alone)} began a new, empty cluster at "
+            + $"{facts.TimeOf(alone.At)}, and {facts.NamesOf(old)} returned with the data of the old one. The servers "
+            + "can now have different keys under one leader, and each election can change which ones clients see. "
+            + "Copy all data folders, and compare the keys with a stale read on each.")
+        {
+            HasRescue = true,
+        };
+
+    // A recovery from peers.json gives the same first line, but keeps the data.
+    private static bool HasStartedEmpty(LogFacts facts, LogEvent alone) => !IsRecovery(facts, alone)
+        && facts.Restarts.LastOf(one => one.Author == alone.Author && one.At <= alone.At) is { Number: 1 } start
+        && facts.Log.Elections.Any(found => found.IsElection && found.At < start.At);
 
     /// <summary>Returns whether a recovered server goes on to lead after another leader has stepped down.</summary>
     public static bool Outlasts(LogFacts facts, LogEvent stepDown) => FindRecoveries(facts).Any(alone =>

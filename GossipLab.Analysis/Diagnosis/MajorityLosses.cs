@@ -30,7 +30,7 @@ internal static class MajorityLosses
         LogEvent[] inferred =
         [
             .. new UnheardNodes(classified).Find(), .. FindUnreportedReturns(classified),
-            .. FindReturnsUnderNewIds(classified),
+            .. FindReturnsUnderNewIds(classified), .. FindReturnsAfterForget(classified),
         ];
         return classified with { Events = LogClocks.InOrder([.. classified.Events, .. inferred]) };
     }
@@ -233,6 +233,28 @@ internal static class MajorityLosses
             && written.Of(refusal.Author, end.At - Moment / 10, end.At)
                 .Any(found => found.Kind == LogEventKind.Joined && found.Subject == turn.Subject)
             && !written.Of(refusal.Author, refusal.At - Moment, refusal.At).Any(found => found.IsFailure);
+    }
+
+    // A node that has forgotten a primary, and learns of it again, clears no flag. But if the flag had made it refuse
+    // commands, and nobody has taken over, it serves again only without that flag.
+    private static IEnumerable<LogEvent> FindReturnsAfterForget(ClusterLog log)
+    {
+        var written = new EventIndex(log, found => found.Author);
+        var lastTurn = log.Events.LastOf(found => found.Kind is LogEventKind.Promoted or LogEventKind.Mentioned)?.At;
+        return
+            from outage in LogOutage.Find(log)
+            where outage.IsOpen && !log.Members[outage.Member].IsRenamed && !(lastTurn > outage.From)
+            let start = written.Of(outage.Member, outage.From, TimeSpan.MaxValue)
+                .LastOf(found => found.Kind is LogEventKind.Resumed or LogEventKind.Following)
+            where start?.Kind == LogEventKind.Resumed
+            from lister in outage.Listers
+            let own = written.Of(lister, outage.From, TimeSpan.MaxValue).ToList()
+            let flag = own.LastOf(found => found.IsFailure && found.Subject == outage.Member)
+            where own.Exists(found => IsRefusal(found) && (found.At - flag?.At)?.Duration() <= Moment / 10)
+            where !own.Exists(found => found.Kind == LogEventKind.Started)
+            from served in own.Where(found => found.Kind == LogEventKind.Available || IsRefusal(found)).TakeLast(1)
+            where served.Kind == LogEventKind.Available && served.At > start?.At
+            select served with { Kind = LogEventKind.Joined, Subject = outage.Member };
     }
 
     // Nobody clears the flag of an old id. A second verdict of the same process is therefore about the new one.

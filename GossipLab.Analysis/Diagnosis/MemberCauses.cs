@@ -118,6 +118,10 @@ internal static class MemberCauses
         var byWhom = isAdmitted ? $" by {facts.NamesOf(others)}" : "";
         var admission = isAdmitted
             ? " A server has admitted it, so the two can replace each other in the catalog." : "";
+
+        // An agent that is accepted under the name of another leaves its own one failed.
+        var hasOtherName = facts.Log.Members[member].Namesake is not null
+            && facts.Next(member, LogEventKind.AddressConflict, own[^1].At) is not null;
         return new Explanation(new LikelyCause(FaultKind.Rejected, [member])
         {
             Title = $"{who} is rejected{byWhom}: {Reason("has", "runs", "is")}.{admission}{crash}",
@@ -130,6 +134,8 @@ internal static class MemberCauses
                 _ => "Give it the data center of the cluster, or the contacts of its own data center.",
             },
             IsStated = true,
+            Period = hasOtherName && exclusion.AcceptedAt is not null
+                ? new IncidentPeriod(exclusion.From, exclusion.AcceptedAt) { MayEndEarlier = true } : default,
             For = [facts.Cite($"{LogFacts.Count(own.Count, "line")} with this reason.", own.ToHashSet().Contains)],
         }, exclusion.Contains)
         {

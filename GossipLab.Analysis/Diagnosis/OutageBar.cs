@@ -216,7 +216,7 @@ public sealed record OutageBar(
                 && state.Absent.All(one => one.Member != rejected))
             || incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
                 or FaultKind.LargePackets or FaultKind.FaultyLink or FaultKind.TlsMismatch
-                or FaultKind.DiskWriteFailed or FaultKind.OpenFileLimit
+                or FaultKind.DiskWriteFailed or FaultKind.OpenFileLimit or FaultKind.AccessDenied
         let end = incident.Period.LastSeen ?? incident.Period.Until ?? state.At
         let mayBeOver = incident.Period is { MayEndEarlier: true, Status: not IncidentStatus.Ongoing }
         let to = mayBeOver && incident.To > incident.Period.From ? incident.To : end

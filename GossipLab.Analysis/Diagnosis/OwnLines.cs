@@ -231,7 +231,7 @@ internal static class OwnLines
         }
 
         bool IsTold(LogEvent start) => incidents.Exists(incident => incident.Members.Contains(start.Author)
-            && incident.Kind is not (FaultKind.TlsMismatch or FaultKind.PlannedFailover)
+            && incident.Kind is not (FaultKind.TlsMismatch or FaultKind.PlannedFailover or FaultKind.AccessDenied)
             && incident.Period.From <= start.At + (incident.Kind == FaultKind.OldAddresses ? Ending : TimeSpan.Zero)
             && !(incident.Period.Until < start.At - Ending));
     }

@@ -16,7 +16,8 @@ internal static class ReplicaCauses
         + "If you planned it, that explains this.";
 
     public const string VoteAdvice =
-        "Check that a majority of the primaries runs, and that the replica reaches their port of the cluster bus.";
+        "Check that a majority of the primaries runs, and that the replica reaches their port of the cluster bus. "
+        + "They also ignore a replica that CLUSTER NODES there does not list.";
 
     private const int MinAttempts = 2;
     private const int MinPrimaries = 3;

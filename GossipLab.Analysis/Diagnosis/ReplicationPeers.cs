@@ -84,7 +84,8 @@ internal static class ReplicationPeers
 
         // Another node can have got the address.
         return last is { } line && !IsLoss(line)
-            && !facts.Within(end, line.At).Any(found => found.Kind == LogEventKind.Started) ? line : null;
+            && !facts.Within(end, line.At).Any(found => found.Kind == LogEventKind.Started)
+            && !facts.TakenAddresses.Exists(taken => taken.Primary == member && taken.Change.At > end) ? line : null;
     }
 
     /// <summary>Names a replica whose last attempt to connect has no result; null if there is none.</summary>

@@ -50,7 +50,7 @@ internal static class Reservations
     {
         var isRepair = incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
             or FaultKind.SecondPool or FaultKind.ReplicationBroken or FaultKind.DiskWriteFailed
-            or FaultKind.TlsMismatch or FaultKind.PartialPartition;
+            or FaultKind.TlsMismatch or FaultKind.PartialPartition or FaultKind.AccessDenied;
         var isExclusion = incident.IsRejection || incident.Kind == FaultKind.WrongAddress;
         return incident.Period.Status switch
         {

@@ -27,6 +27,26 @@ internal static class StalledFollowers
         ? $"The leader cannot send entries to {facts.NamesOf([.. stalls.Select(same => same[0].Subject).Order()])}."
         : null;
 
+    /// <summary>Returns an incident for each of those servers that has none which lasts.</summary>
+    public static List<LikelyCause> FindIncidents(LogFacts facts, EndState state, List<LikelyCause> incidents) =>
+    [
+        .. from stalls in FindLasting(facts, state)
+           let last = stalls[^1]
+           where !incidents.Exists(one => one.Period.Until is null && one.Members.Any(last.Concerns))
+           select new LikelyCause(FaultKind.Unknown, [last.Subject])
+           {
+               Title = $"The entries of the leader {facts.AuthorOf(last)} do not get through to "
+                   + $"{facts.NameOf(last.Subject)}, although it can connect. No cause was found.",
+               Advice = "Check whether large packets get lost between the two (ping -M do -s 1472, the MTU of each "
+                   + $"interface and tunnel). Then look at the disk and the load of {facts.NameOf(last.Subject)}. "
+                   + "Stop no other server meanwhile: this one does not help to store writes.",
+               From = stalls[0].At,
+               To = last.At,
+               Period = new IncidentPeriod(stalls[0].At, Until: null) { LastSeen = last.At },
+               For = [new("Its attempts time out on open connections.", facts.LinesOf(stalls))],
+           },
+    ];
+
     // A server that was frozen or cut off has stalled the attempts that began before its return.
     private static bool MayHaveRecovered(LogFacts facts, LogEvent stall) =>
         facts.OutagesOf(stall.Subject).Any(outage => outage is { First.IsSecondPool: false } && outage.End >= stall.At)

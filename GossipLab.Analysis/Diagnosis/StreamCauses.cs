@@ -8,6 +8,9 @@ internal static class StreamCauses
         + "directions. Either the gossip port is closed for TCP, or all traffic between them is cut: that gives the "
         + "same lines, because others pass on their pings.";
 
+    private const string Prohibited = "\"no route to host\". A firewall that answers so often closes UDP too, and can "
+        + "be on each member that is dialed in the quoted lines.";
+
     private const int MinFailures = 2;
     private const double Most = 0.8;
     private static readonly TimeSpan Near = TimeSpan.FromSeconds(30);
@@ -36,11 +39,18 @@ internal static class StreamCauses
             return null;
         }
 
-        var direction = failures.TrueForAll(found => found.Author == member) ? "from" : "to";
-        var past = $"TCP connections {direction} {facts.NameOf(member)} timed out.";
+        var direction = failures.Count(found => found.Author == member) switch
+        {
+            0 => "to",
+            var own when own == failures.Count => "from",
+            _ => "to and from",
+        };
+        var connections = $"TCP connections {direction} {facts.NameOf(member)}";
+        var isProhibited = facts.HaveNoRoute(failures);
+        var past = isProhibited ? $"{connections} got {Prohibited}" : $"{connections} timed out.";
         return Describe(facts, failures, past, new LikelyCause(FaultKind.BlockedTcp, [member])
         {
-            Title = $"TCP connections {direction} {facts.NameOf(member)} time out.",
+            Title = isProhibited ? $"{connections} get {Prohibited}" : $"{connections} time out.",
             Advice = FindOtherEnds(failures, member) is [_] ? LinkAdvice
                 : "Open the gossip port for TCP too, in both directions: in firewalls, security groups and network "
                     + "policies. Without it, members cannot join there and miss updates.",

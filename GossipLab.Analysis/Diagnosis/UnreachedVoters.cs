@@ -47,7 +47,9 @@ internal static class UnreachedVoters
         var known = lasting.SelectMany(cause => cause.Members).ToHashSet();
         var impaired = lasting.Where(cause => !Consistency.IsEnd(cause)).SelectMany(cause => cause.Members).ToHashSet();
         var blocks = causes.FindAll(cause => cause is { Kind: FaultKind.BlockedRaft, Period.Until: not null });
+        int[] clients = [.. lasting.Where(one => one.Kind == FaultKind.DemotedServer).SelectMany(one => one.Members)];
         var attempts = lines.Where(found => !impaired.Contains(found.Author))
+            .Where(found => found.Address < 0 || !facts.MembersAtHostOf(found).Intersect(clients).Any())
             .Where(found => !blocks.Exists(block => found.At <= block.To && block.Members.Any(found.Concerns)))
             .TakeLast(MaxAttempts).Where(found => !causes.Exists(cause => PartialPartitions.Explains(cause, found)
                 || BeganInFaultOfAuthor(cause, found)));

@@ -40,7 +40,9 @@ internal static class Witnesses
             return WithSilentSide(facts, incident);
         }
 
-        return incident with { Period = incident.Period with { LastSeen = times.Max(), IsFlagHeld = false } };
+        // A member that is rejected goes on to say so when its witnesses have fallen silent.
+        var lastSeen = incident.IsRejection && incident.To > times.Max() ? incident.To : times.Max();
+        return incident with { Period = incident.Period with { LastSeen = lastSeen, IsFlagHeld = false } };
     }
 
     /// <summary>Returns the members whose last word on another is that it fails.</summary>

@@ -115,6 +115,9 @@ internal static class ConsulLog
             OfAuthor("Syncing node info failed", LogEventKind.NameTaken)
                 with { Condition = text => text.Contains("is reserved by node", StringComparison.Ordinal) },
             new("EnsureRegistration failed", LogEventKind.NameRefused) { Read = ReadReservedName },
+            OfAuthor("update blocked by ACLs", LogEventKind.AgentDenied),
+            OfAuthor("failed to sync remote state", LogEventKind.AgentDenied) with { Condition = HasUnknownToken },
+            OfAuthor("Coordinate update error", LogEventKind.AgentDenied) with { Condition = HasUnknownToken },
             OfAuthor("Synced node info", LogEventKind.Registered),
             OfAuthor("Synced service", LogEventKind.Registered),
             OfAuthor("No cluster leader", LogEventKind.LeaderMissing),
@@ -227,6 +230,9 @@ internal static class ConsulLog
         var text = after[..after.IndexOf(BeforeServer)].TrimEnd();
         return ReadServer(message, before, after) with { Subject = text[(text.LastIndexOfAny('"', ' ') + 1)..] };
     }
+
+    private static bool HasUnknownToken(ReadOnlySpan<char> after) =>
+        after.Contains("ACL not found", StringComparison.Ordinal);
 
     // Both sides write the line, and each names the other. A rejected join names a member of the cluster.
     private static LogMessage ReadRejected(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

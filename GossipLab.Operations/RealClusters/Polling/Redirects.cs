@@ -18,7 +18,8 @@ internal static class Redirects
         var others = misses.Count == 1 ? ""
             : $" Nor does it reach {ClusterVerdict.Join([.. misses.Skip(1).Select(one => $"{one.Self}")])} at theirs.";
         return $"{first.Self} gives clients {missed.Address} as its address, where GossipLab does not reach it: "
-            + $"{missed.Reason}.{others} If clients do not either, requests fail: check what it announces. Otherwise "
+            + $"{missed.Reason}.{others} If clients do not either, requests fail: check what it announces. If that is "
+            + "its address from before a restart, run CLUSTER MEET on another node with its present one. Otherwise "
             + "run GossipLab where the clients are, or, behind address translation, enter the addresses of all nodes.";
     }
 

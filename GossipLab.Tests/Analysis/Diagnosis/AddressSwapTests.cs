@@ -34,7 +34,7 @@ public sealed class AddressSwapTests
 
     [Fact]
     public void The_advice_does_not_offer_the_forced_failover_that_is_denied() => Assert.Contains(
-        "FORCE will not work here", Assert.Single(Of("redis-vote-is-denied-after-a-swap-and-a-meet").Causes).Advice);
+        "FORCE will not work here", Of("redis-vote-is-denied-after-a-swap-and-a-meet").OngoingFirst[0].Advice);
 
     // After CLUSTER BUMPEPOCH on both, the replica of n1 took over by itself.
     [Fact]

@@ -172,4 +172,17 @@ public sealed class FirewallTests
     [Fact]
     public void A_bootstrap_that_fails_loses_no_data() =>
         Assert.Empty(Of("consul-firewall-prohibits-the-first-leader").DataWarnings);
+
+    [Fact]
+    public void Entries_that_do_not_get_through_lead_to_the_MTU() =>
+        Assert.Contains("MTU", Assert.Single(Of("consul-follower-gets-no-large-packets").Incidents).Advice);
+
+    [Fact]
+    public void A_prohibited_connection_is_not_called_a_timeout() => Assert.DoesNotContain(
+        Of("consul-firewalls-prohibit-the-gossip").Incidents,
+        one => one.Title.Contains("time out") || one.Title.Contains("timed out"));
+
+    [Fact]
+    public void The_port_of_the_gossip_is_not_cleared_if_it_fails_too() => Assert.Contains(
+        "more than the port for requests", Of("consul-server-reboots-into-a-firewall").OngoingFirst[0].Title);
 }

@@ -73,4 +73,59 @@ public sealed class IncompleteRepairTests
     public void A_recovery_without_the_own_id_is_told_as_failed() => Assert.Contains(
         Of("consul-peers-file-has-a-wrong-id").Cautions,
         text => text.StartsWith("The recovery of n1 has failed", StringComparison.Ordinal));
+
+    // n5 has a wrong token, and n2 has lost its own. n1 had the same error for a moment, before the ACLs were set up.
+    [Fact]
+    public void Agents_that_restart_without_the_right_token_are_named()
+    {
+        var cause = Assert.Single(Of("consul-client-restarts-with-a-wrong-token").Causes);
+
+        Assert.Equal(FaultKind.AccessDenied, cause.Kind);
+        Assert.StartsWith("The ACLs deny the own requests of n2 and n5.", cause.Title);
+    }
+
+    // n1 was wiped and bootstrapped while n2 and n3 were down. After their return, stale reads gave other keys there.
+    [Fact]
+    public void Old_servers_that_join_a_new_cluster_get_a_warning_of_different_keys() => Assert.Contains(
+        "can now have different keys", Assert.Single(Of("consul-old-servers-join-a-new-cluster").DataWarnings));
+
+    // These steps brought the old key back on all five agents.
+    [Fact]
+    public void Before_their_return_the_advice_keeps_their_data() => Assert.Contains(
+        "To get the old keys back, stop n1",
+        CopiedAt("consul-old-servers-join-a-new-cluster", "17:10:15").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void A_rejection_is_over_when_the_agent_is_accepted_under_another_name() => Assert.Equal(
+        IncidentStatus.Over,
+        Of("consul-clone-takes-the-name-after-the-id").Causes.Single(one => one.Kind == FaultKind.Rejected)
+            .Period.Status);
+
+    [Fact]
+    public void A_server_that_runs_as_a_quiet_client_is_not_missing()
+    {
+        var diagnosis = Of("consul-server-returns-as-a-quiet-client");
+
+        Assert.Empty(diagnosis.State!.Absent);
+        Assert.Empty(diagnosis.Others);
+    }
+
+    // The cluster stayed down until CLUSTER MEET.
+    [Fact]
+    public void A_takeover_that_nobody_notices_leads_to_a_meet() => Assert.Contains(
+        Of("redis-forgotten-replica-takes-over").Notes,
+        note => note.Contains("look for n4 in CLUSTER NODES", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_primary_that_is_learned_again_is_no_longer_flagged() =>
+        Assert.Empty(Of("redis-forgotten-primary-is-learned-again").State!.Absent);
+
+    [Fact]
+    public void Logs_that_swap_their_ids_are_both_named_when_they_are_set_aside() => Assert.Contains(
+        Of("valkey-nodes-swap-their-volumes").Notes,
+        note => note.Contains("Its files, n1 and n5, share the ids", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_primary_is_not_back_because_another_node_answers_at_its_address() =>
+        Assert.Contains("n1 has left or was shut down", Of("redis-node-without-a-log-takes-an-address").State!.Text);
 }

@@ -21,7 +21,10 @@ public sealed class PolledSourceTests : IAsyncDisposable
         var cluster = await _rig.AttachAsync(new WatchRequest(WatchedProgram.Memberlist, agents.AddressOf(1)));
         await RealClusterRig.UntilAsync(cluster, view => view.ObservedNodes == 3);
         agents.Kill(2);
-        var shown = await RealClusterRig.UntilAsync(cluster, view => view.NodeRows[2].BelievingDead == 2);
+
+        // On a busy machine, the others can take it for dead before it was asked again.
+        var shown = await RealClusterRig.UntilAsync(
+            cluster, view => view.NodeRows[2] is { BelievingDead: 2, Problem: not null });
 
         Assert.Equal("Serf", cluster.Options.Watched?.Program);
         Assert.Equal(("n2", agents.AddressOf(2)), (shown.NodeRows[2].Name, shown.NodeRows[2].Address));
