@@ -367,6 +367,7 @@ public sealed class ClusterLogReader
         if (time is null && OtherPorts.ReadOwn(line) is { } port)
         {
             source.GossipPort = port;
+            source.GreetedHost = OtherPorts.ReadOwnHost(line);
         }
 
         source.HasLineOfCluster = true;

@@ -98,6 +98,11 @@ internal static class Consequences
     {
         var text = $"Failover: the replica {facts.NameOf(won.Author)} took over at {facts.TimeOf(won.At)}, "
             + $"{LogFacts.Duration(won.At - flagged)} after its primary was flagged";
+        if (facts.By(won.Author, flagged, won.At).Any(found => found.Kind == LogEventKind.Synchronized))
+        {
+            return $"{text}. It had replicated again in between.";
+        }
+
         var first = facts.By(won.Author, TimeSpan.MinValue, flagged).LatestFirst()
             .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Promoted))
             .LastOf(found => found.Kind is LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);

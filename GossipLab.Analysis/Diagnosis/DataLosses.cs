@@ -159,7 +159,8 @@ internal static class DataLosses
     private static IEnumerable<LogEvent> FindUnsureCopies(LogFacts facts, List<DataWarning> told) => facts.Authors
         .Except(Find(facts).Select(load => load.Author))
         .Select(member => FindCopies(facts, member).FirstOrNull() ?? FindCopyOfFormerMember(facts, member, told))
-        .OfType<LogEvent>();
+        .OfType<LogEvent>()
+        .Where(load => !facts.Log.Members[load.Author].IsRenamed || !ClusterCreation.IsAt(facts, load.At));
 
     // An excerpt can lack the start of the primary. Other logs still show that the cluster is not new.
     private static bool IsLate(LogFacts facts, LogEvent load)

@@ -40,6 +40,21 @@ internal static class DemotedServers
             && (at >= demotion.From - Restart || demotion.Period.Basis == TimeBasis.Open);
     }
 
+    /// <summary>Adds to a failure of the second pool that its server, without a log, may run as a client.</summary>
+    public static LikelyCause WithRival(LogFacts facts, LikelyCause cause) =>
+        cause is { Kind: FaultKind.SecondPool, Members: [var server], Period.Until: null }
+        && !facts.Log.Members[server].HasLog
+        && facts.Log.Updates.LastOf(found => found.Subject == server && found.At <= cause.From) is { } update
+        && cause.From - update.At <= 3 * Restart
+            ? cause with
+            {
+                Title = $"{cause.Title} But its tags changed at {facts.TimeOf(update.At)}, as when a server is "
+                    + "restarted as a client, which has no vote.",
+                Advice = $"First check that {facts.NameOf(server)} is still a server, and add its log. If it is one: "
+                    + cause.Advice,
+            }
+            : cause;
+
     /// <summary>Returns a sentence if some are still clients at the end of the logs; otherwise null.</summary>
     public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes)
     {

@@ -144,7 +144,7 @@ internal static class DiagnosisSteps
         amended = amended.ConvertAll(cause => UnnamedLogs.WithReservation(facts, cause));
         amended = amended.ConvertAll(cause => ReservedNames.WithNamesake(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
-        amended = amended.ConvertAll(cause => RefusingMembers.Amend(facts, cause));
+        amended = amended.ConvertAll(cause => DemotedServers.WithRival(facts, RefusingMembers.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => SwappedAddresses.WithFlagsOfStart(facts, cause));
         amended = TakenAddress.WithoutResults(facts, amended);
         amended = amended.ConvertAll(cause => TlsFailures.WithRival(facts, NewAddresses.WithRival(facts, cause)));
@@ -250,6 +250,7 @@ internal static class DiagnosisSteps
         .. NewAddresses.DescribeConfirmed(facts),
         .. MistakenEpochs.DescribeRisk(facts),
         .. MutualSuspicions.Describe(facts, incidents),
+        .. MutualSuspicions.DescribeOfPrimary(facts, incidents),
         .. MissedMembers.DescribeSecondFault(facts, incidents),
         .. LostService.DescribeUnprotected(facts, state),
         .. RestartedPrimaries.DescribeUnsure(facts),

@@ -40,6 +40,7 @@ internal static class DuplicateIds
         var changes = LogFacts.Split(all.Where(found => found.Subject == member), MaxPause)[0].ToHashSet();
         var addresses = LogFacts.List([.. changes.Select(facts.AddressOf).Distinct().Order(StringComparer.Ordinal)]);
         var order = DescribeOrder(facts, first);
+        var renewed = facts.Next(member, LogEventKind.Identified, changes.Max(found => found.At))?.At;
         var ofMove = MayHaveMoved(facts, first)
             ? $"The address of {facts.NameOf(member)} went back and forth between {addresses} after its return. Others "
                 + "may only have passed on its old address; two nodes with the same id cause the same lines."
@@ -47,8 +48,15 @@ internal static class DuplicateIds
         var cause = new LikelyCause(FaultKind.NameConflict, [member])
         {
             Title = ofMove ?? $"The nodes at {addresses} have the same id.{order}",
-            Advice = ofMove is null ? Advice : $"{CheckOfMove} {Advice}",
+            Advice = (renewed, ofMove) switch
+            {
+                (not null, _) => "One of them has started under a new id since. Remove its first id with CLUSTER "
+                    + "FORGET if that is still listed.",
+                (_, null) => Advice,
+                _ => $"{CheckOfMove} {Advice}",
+            },
             IsStated = true,
+            Period = renewed is null ? default : new IncidentPeriod(first.At, renewed) { MayEndEarlier = true },
             For = [facts.Cite($"{LogFacts.Count(changes.Count, "line")} change its address.", changes.Contains)],
         };
         return new Explanation(cause, found => changes.Contains(found) || IsStartOfCopy(found))

@@ -170,7 +170,8 @@ internal static class FailedStarts
             && facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At - Ending) is not null);
         var refused = RaftPort.RefusalsOf(facts, member).FirstOf(found => found.At > ranAt && !(found.At < listedAt));
         var since = refused?.At < failures[^1].At ? refused.Value.At : failures[^1].At;
-        return !isUnlisted ? null : new LikelyCause(FaultKind.StoppedProcess, [member])
+        var isRefusing = listedAt is null && RaftPort.RefusalsOf(facts, member).Any(found => found.At > failures[0].At);
+        return !(isUnlisted || isRefusing) ? null : new LikelyCause(FaultKind.StoppedProcess, [member])
         {
             Title = TitleOf(facts, member),
             Advice = StoppedProcesses.Advice,

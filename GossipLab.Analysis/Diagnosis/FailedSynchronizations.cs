@@ -15,6 +15,10 @@ internal static class FailedSynchronizations
         + "or a failed save at the primary, the disk of the replica, lost packets or repl-timeout. Until "
         + "master_link_status is up, the replica has old data or none, so do not stop its primary.";
 
+    private const string ReasonAdvice = "Remove the reason in the quoted line: after a write error, make room on the "
+        + "disk of the replica; after NOPERM, allow its user PSYNC and REPLCONF at the primary. Until "
+        + "master_link_status is up, the replica has old data or none, so do not stop its primary.";
+
     private const string BusyAdvice = "Its primary answers BUSY, also to clients: a script blocks it. Run SCRIPT KILL "
         + "or FUNCTION KILL there.";
 
@@ -104,6 +108,16 @@ internal static class FailedSynchronizations
             Period = new IncidentPeriod(replies[0].At, result?.At) { LastSeen = last },
             For = [new("Each new attempt shows that the one before has failed.", facts.LinesOf(replies))],
         };
+        if (EventIndex.Within(facts.Log.Side.Of(LogEventKind.CopyFailed), replies[0].At, last + MaxRetry)
+            .LastOf(found => found.Author == member && found.Line >= 0) is { } reason)
+        {
+            return cause with
+            {
+                Advice = ReasonAdvice,
+                For = [new("It gives the reason itself.", facts.LinesOf([reason])), .. cause.For],
+            };
+        }
+
         if (StrandedNodes.FindCallOfItself(facts, member, last) is not { } change)
         {
             return LoadFailures.WithUnknownFormat(facts, cause, last);

@@ -488,4 +488,7 @@ public enum LogEventKind
 
     /// <summary>The ACLs deny a request that the author has sent for itself.</summary>
     AgentDenied,
+
+    /// <summary>The author gets no copy of its primary, and says why: an ACL, or its own disk.</summary>
+    CopyFailed,
 }

@@ -80,6 +80,9 @@ internal sealed class LogSource(int index, string path)
     /// <summary>The gossip port in the last greeting; null if there is none.</summary>
     public string? GossipPort { get; set; }
 
+    /// <summary>The host in its last greeting; null if it has none. A start that fails announces no other.</summary>
+    public string? GreetedHost { get; set; }
+
     /// <summary>Time of the start after which the member has yet to list itself; null if there is none.</summary>
     public TimeSpan? StartingSince { get; set; }
 
@@ -211,6 +214,7 @@ internal sealed class LogSource(int index, string path)
         LikelyName ??= later.LikelyName;
         OwnHost ??= later.OwnHost;
         GossipPort = later.GossipPort ?? GossipPort;
+        GreetedHost = later.GreetedHost ?? GreetedHost;
         Trail.Append(later.Trail);
         Warnings.Append(later.Warnings);
         Unexplained.Append(later.Unexplained);

@@ -93,6 +93,12 @@ internal static class LoneLeaders
     /// <param name="down">All servers that are down at the end.</param>
     public static string? AdviseOnReturn(LogFacts facts, IReadOnlyList<int> servers, int[] down)
     {
+        if (DescribeFailedRecovery(facts).Any())
+        {
+            return $"Choose one way. Repeat the recovery, as the note says, and keep {facts.NamesOf(servers)} down. Or "
+                + "start a majority of the old voters with their data, and let the recovered server join them empty.";
+        }
+
         var leader = FindLasting(facts)
             .Concat(FindRecoveries(facts).Where(alone => FindEnd(facts, alone) is null
                 && servers.All(server => IsAwaySince(facts, server, alone.At))))
@@ -192,7 +198,7 @@ internal static class LoneLeaders
         where FollowsRecovery(facts, found)
         select $"The recovery of {facts.AuthorOf(found)} has failed: it is not among the voters that it took from "
             + "peers.json, so it starts no election. The id in that file has to be the one in node-id in its data "
-            + "folder. Stop it, write the file again, and start it, before you bring back other servers.";
+            + "folder. To repeat the recovery, stop it, write the file again, and start it.";
 
     /// <summary>Returns whether the process that writes a line has just taken its peers from peers.json.</summary>
     public static bool FollowsRecovery(LogFacts facts, LogEvent line) => facts.Log.Side.Of(LogEventKind.PeersRecovered)

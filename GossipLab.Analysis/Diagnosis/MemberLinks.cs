@@ -324,11 +324,13 @@ internal sealed partial class MemberLinks(
     private string[] FindOwners(string?[] authors)
     {
         var announced = _announced.Select(one => (Member: MemberOf(one.Name), one.Address)).Distinct().ToList();
+        var named = announced.Select(one => (string?)one.Member).ToHashSet();
         var exact = announced.ToLookup(one => one.Address, one => one.Member);
         var byHost = announced.Select(one => (one.Member, Host: LogAddress.Host(one.Address)))
             .Concat(from log in sources
-                    where log.OwnHost is not null && authors[log.Index] is not null
-                    select (Member: authors[log.Index], Host: log.OwnHost))
+                    let host = log.OwnHost ?? (named.Contains(authors[log.Index]) ? null : log.GreetedHost)
+                    where host is not null && authors[log.Index] is not null
+                    select (Member: authors[log.Index], Host: host))
             .Distinct().ToLookup(one => one.Host, one => one.Member);
 
         // Members on one machine differ in their ports, unless each has a loopback address of its own.

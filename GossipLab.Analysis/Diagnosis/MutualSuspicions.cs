@@ -21,6 +21,18 @@ internal static class MutualSuspicions
             + $"\"possibly failing\" {facts.Between(one.At, other.At)}. That points to a cut of the network or to "
             + "overload, for which there is no incident.").TakeLast(1);
 
+    /// <summary>Tells of a replica that has missed its running primary, if only other faults have incidents.</summary>
+    public static IEnumerable<string> DescribeOfPrimary(LogFacts facts, List<LikelyCause> incidents) => (
+        from one in incidents.Count == 0 ? [] : facts.Events.Where(IsSuspicion).TakeLast(MaxSuspicions)
+        where facts.End - one.At <= StaleReplicas.ReplicationTimeout
+        where !incidents.Exists(incident => MayExplain(incident, one)) && !facts.OutagesOf(one.Subject).Any()
+        where facts.Log.Members[one.Subject].Last > one.At + Together
+        where facts.Next(one.Author, LogEventKind.Synchronized, one.At) is null
+        where StaleReplicas.FindPrimary(facts, one.Author, facts.End) == one.Subject
+        select $"{facts.NameOf(one.Author)} missed its primary {facts.NameOf(one.Subject)} at {facts.TimeOf(one.At)}, "
+            + "although that ran on. If they are still cut off from each other, its replication stalls, and a "
+            + "failover would lose writes.").TakeLast(1);
+
     private static bool IsSuspicion(LogEvent found) => found.Kind == LogEventKind.PossiblyFailing;
 
     private static bool MayExplain(LikelyCause incident, LogEvent suspicion) =>

@@ -28,6 +28,18 @@ internal static class OtherPorts
         return null;
     }
 
+    /// <summary>Returns the host that such a greeting has before the port; null for none, or for a local one.</summary>
+    public static string? ReadOwnHost(ReadOnlySpan<char> line)
+    {
+        foreach (var (_, start) in Search.In(line))
+        {
+            var host = line[(line[..start].LastIndexOf(' ') + 1)..start].ToString();
+            return host.Length is > 0 and <= LogName.MaxLength && !LogAddress.IsLocal(host) ? host : null;
+        }
+
+        return null;
+    }
+
     /// <summary>Returns the member at the host of a refused join if it has another port; otherwise null.</summary>
     public static int? FindContact(LogFacts facts, LogEvent attempt)
     {

@@ -229,8 +229,9 @@ internal static class RefusalSearch
         {
             var ended = same.FindAll(report => !report.IsOngoing);
             var names = facts.NamesOf(Summarize(ended).Members);
-            text += $" {names} also could not serve commands {DescribeTime(facts, ended)}; "
-                + "those refusals have ended.";
+            var isAgain = ended.Exists(one => lasting.Exists(later => later.First.Author == one.First.Author));
+            text += isAgain ? $" Before that, {names} could not serve commands {DescribeTime(facts, ended)}."
+                : $" {names} also could not serve commands {DescribeTime(facts, ended)}; those refusals have ended.";
         }
 
         return text;
@@ -311,7 +312,8 @@ internal static class RefusalSearch
         var most = ended.Select(report => report.Last).Order().ElementAt(ended.Count / 2);
         var starts = ended.GroupBy(report => report.First.Author).Select(own => own.Min(report => report.First.At));
         var usual = starts.Order().ElementAt((starts.Count() - 1) / 2);
-        var part = (usual - from > SameStart, until - most > SameStart) switch
+        var margin = Math.Clamp((until - from).TotalSeconds / 3, 2 * Moment.TotalSeconds, SameStart.TotalSeconds);
+        var part = ((usual - from).TotalSeconds > margin, (until - most).TotalSeconds > margin) switch
         {
             (true, true) => $" (most only from {facts.TimeOf(usual)} to {facts.TimeOf(most)})",
             (true, false) => $" (most only from {facts.TimeOf(usual)} on)",

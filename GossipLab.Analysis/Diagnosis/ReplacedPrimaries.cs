@@ -261,9 +261,9 @@ internal static class ReplacedPrimaries
 
     private static string DescribeWrites(LogFacts facts, ReplacedPrimary primary) => primary.End switch
     {
-        { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
+        { Kind: LogEventKind.Synchronized } copy => $"it dropped them as it rejoined at {facts.TimeOf(copy.At)}.",
         { } start when FindRejoin(facts, primary) is { } copy =>
-            $"only it had them, and it was restarted at {facts.TimeOf(start.At)}. They were gone when it had rejoined "
+            $"only it had them, and it was restarted at {facts.TimeOf(start.At)}. It dropped them as it rejoined "
                 + $"at {facts.TimeOf(copy.At)}.{DescribePastService(facts, start)}",
         { } start => $"only it had them. It was restarted at {facts.TimeOf(start.At)}, and still has those that it had "
             + $"saved, until it rejoins.{DescribeService(facts, start)} To keep them, run SAVE there if it runs, and "

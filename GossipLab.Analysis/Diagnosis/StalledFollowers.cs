@@ -16,7 +16,7 @@ internal static class StalledFollowers
     [
         .. from stalls in facts.Log.RaftStalls.TakeLast(MaxStalls).GroupBy(found => (found.Author, found.Subject))
            let last = LogFacts.Split(stalls, MaxPause)[^1]
-           where last.Count > 1 && facts.End - last[^1].At <= MaxPause && RaftServers.Leads(facts, stalls.Key.Author)
+           where last.Count > 1 && facts.End - last[^1].At <= MaxPause && SeemsToLead(facts, stalls.Key.Author)
            where facts.Servers.Contains(stalls.Key.Subject) && state.Absent.All(one => one.Member != stalls.Key.Subject)
            where !MayHaveRecovered(facts, last[^2])
            select last,
@@ -46,6 +46,10 @@ internal static class StalledFollowers
                For = [new("Its attempts time out on open connections.", facts.LinesOf(stalls))],
            },
     ];
+
+    // A tail can lack the election. A candidate, whose requests can stall too, reports each of its own.
+    private static bool SeemsToLead(LogFacts facts, int server) => RaftServers.Leads(facts, server)
+        || facts.Log.Elections.All(found => found.Author != server);
 
     // A server that was frozen or cut off has stalled the attempts that began before its return.
     private static bool MayHaveRecovered(LogFacts facts, LogEvent stall) =>

@@ -60,7 +60,8 @@ internal static class StreamCauses
     /// <summary>Finds a member with which connections are made, and then stall.</summary>
     public static Explanation? LargePackets(LogFacts facts)
     {
-        if (FindMember(facts, LogEventKind.ConnectionSilent) is not var (member, failures))
+        if (FindMember(facts, LogEventKind.ConnectionSilent) is not var (member, failures)
+            || facts.Log.Side.Of(LogEventKind.OutOfFiles).Any(found => found.Author == member))
         {
             return null;
         }
@@ -72,7 +73,9 @@ internal static class StreamCauses
             Title = $"Large packets from or to {facts.NameOf(member)} seem to be lost: connections are made, "
                 + "but the exchange of member lists stalls.",
             Advice = "Compare the MTU of its interface with that of the path, which tunnels and overlay networks "
-                + "lower: ping -M do -s 1400. Allow the ICMP message \"fragmentation needed\".",
+                + "lower: ping -M do -s 1400. Allow the ICMP message \"fragmentation needed\"."
+                + (facts.Log.Members[member].HasLog ? "" : $" But first add the log of {facts.NameOf(member)}: a "
+                    + "member that is out of file descriptors causes the same lines."),
             Against = [new LogEvidence("A proxy that accepts connections in its place causes the same lines.", [])],
         });
     }

@@ -42,6 +42,11 @@ internal static class TlsFailures
     private static IEnumerable<List<LogEvent>> FindPeriods(LogFacts facts) =>
         LogFacts.Split(facts.Log.TlsErrors, MaxPause).Where(errors => errors.Count >= MinErrors);
 
+    // If each log has its address, a further one can be that of a scanner, or of "gossiplab watch".
+    private static List<LogEvent> WithoutStrangers(LogFacts facts, List<LogEvent> errors) =>
+        facts.Authors.All(author => facts.Log.Members[author].Addresses.Count > 0)
+        && errors.FindAll(found => !facts.Log.Members[found.Subject].IsAddress) is [_, ..] own ? own : errors;
+
     // A log without its start need not have the address of its author.
     private static string DescribeSame(LogFacts facts, int[] members) =>
         members.Any(member => facts.Log.Members[member] is { HasLog: true, Addresses.Count: 0 })
@@ -65,7 +70,8 @@ internal static class TlsFailures
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> errors)
     {
         var members = IsOfReplicas(facts)
-            ? [.. errors.Select(found => found.Author).Distinct().Order()] : RaftPort.FindEnds(errors);
+            ? [.. errors.Select(found => found.Author).Distinct().Order()]
+            : RaftPort.FindEnds(WithoutStrangers(facts, errors));
         var scanner = IsOfReplicas(facts) ? "" : " An address that is no member's can be a scanner.";
         var between = members is [_] ? $"{facts.NamesOf(members)} and other members" : facts.NamesOf(members);
 

@@ -186,7 +186,8 @@ internal static class TotalOutages
             {
                 Basis = TimeBasis.Exact,
                 Text = $"{names} were all shut down for {LogFacts.AtLeast(back - from)}, from "
-                    + $"{facts.TimeOf(from)} on, and {again}. Unless other members ran, the cluster was unavailable.",
+                    + $"{facts.TimeOf(from)} on, and {again}. Unless other members ran, the cluster was unavailable."
+                    + DescribeTimeWithoutPrimary(facts, starts, from),
             };
         }
 
@@ -200,4 +201,13 @@ internal static class TotalOutages
                 + $"{guess}.",
         };
     }
+
+    // Replicas that start first serve no writes, and do not take over.
+    private static string DescribeTimeWithoutPrimary(LogFacts facts, List<LogEvent> starts, TimeSpan from) =>
+        starts.FirstOf(one => !(facts.Next(one.Author, LogEventKind.Following, one.At)?.At <= one.At + Starting))
+            is { } first && first.At - starts[0].At > Starting
+        && !facts.Within(from, first.At).Any(found => found.Kind == LogEventKind.Promoted)
+            ? $" Only replicas ran until {facts.TimeOf(first.At)}, so writes failed for "
+                + $"{LogFacts.AtLeast(first.At - from)}."
+            : "";
 }

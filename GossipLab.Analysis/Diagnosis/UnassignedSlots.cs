@@ -163,7 +163,10 @@ internal static class UnassignedSlots
         var served = facts.About(outage.Member, outage.From, outage.To)
             .Select(verdict => FindServiceWithout(facts, verdict)).OfType<LogEvent>().FirstOf(one => one.At <= until);
         if ((served ?? FindDesertion(facts, outage, until)) is not { } sign
-            || WipedShards.IsWiped(facts, outage.Member))
+            || WipedShards.IsWiped(facts, outage.Member)
+            || facts.By(outage.Member, TimeSpan.MinValue, outage.From).LastOf(found => found.Kind
+                is LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Identified)
+                is { Kind: LogEventKind.Synchronized })
         {
             return null;
         }

@@ -16,14 +16,16 @@ internal static class MixedAuthors
         FindRepeatedChange(log) ?? FindSeveralAddresses(log) ?? FindOwnFailure(log) ?? FindNoticed(log);
 
     /// <summary>Returns such a log with the reason for leaving it out; null if there is none.</summary>
-    public static UnusableLog? FindUnusable(ClusterLog log) => Find(log) is var (author, sign)
-        ? new UnusableLog(log.Members[author].Name, log.Members[author].Paths,
-            $"It seems to have more than one author: {sign}. {Advise(log.Members[author])}")
-        : null;
+    /// <remarks>Its time has a date, because the logs that remain can be of another day.</remarks>
+    public static UnusableLog? FindUnusable(ClusterLog log) =>
+        Find(log with { Times = TimeFormat.Dated }) is var (author, sign)
+            ? new UnusableLog(log.Members[author].Name, log.Members[author].Paths,
+                $"It seems to have more than one author: {sign}. {Advise(log.Members[author])}")
+            : null;
 
     // Nodes that have swapped their volumes have each other's ids.
     private static string Advise(LogMember member) => member is { IsRenamed: true, Paths.Count: > 1 }
-        ? $"Its files, {LogFacts.List([.. member.Paths.Select(path => Path.GetFileName(path))])}, share the ids of "
+        ? $"Its files, {LogFacts.List([.. member.Paths.Select(LogPaths.NameOf)])}, share the ids of "
             + "nodes, as after a swap of volumes. Give the lines before and after that restart separately."
         : "Give one file per member.";
 

@@ -194,6 +194,8 @@ internal static class RedisLog
             .. Primary.Select(word => OfAuthor($"Timeout connecting to the {word}", LogEventKind.PrimaryUnreachable)),
             .. Primary.Select(word => OfAuthor($"Unable to AUTH to {word}", LogEventKind.ReplicationRefused)),
             OfAuthor("aborted replication with an error: NOAUTH", LogEventKind.ReplicationRefused),
+            OfAuthor("aborted replication with an error: NOPERM", LogEventKind.CopyFailed),
+            OfAuthor("short write writing to the DB dump file", LogEventKind.CopyFailed),
             OfAuthor(" replied to PING, replication can", LogEventKind.PrimaryReplied),
             .. Primary.Select(word => OfAuthor($"Error reply to PING from {word}: '-BUSY", LogEventKind.PrimaryBusy)),
             .. Primary.Select(word =>
@@ -256,8 +258,8 @@ internal static class RedisLog
         [FaultKind.Shutdown] =
             "Redis tells nobody of a shutdown. Before you stop a primary, run CLUSTER FAILOVER on its replica.",
         [FaultKind.CrashLoop] = "Find out why the process ends, for example at a memory limit. A primary that returns "
-            + "without its data makes its replicas drop theirs: turn on appendonly, or let it wait for longer than "
-            + "cluster-node-timeout before it restarts.",
+            + "without its data makes its replicas drop theirs: turn on appendonly, or delay its restart until a "
+            + "replica has taken over. That can take twice cluster-node-timeout, and some seconds more.",
         [FaultKind.WrongAddress] = "Check cluster-announce-ip, cluster-announce-port and cluster-announce-bus-port of "
             + "that node. All nodes and clients must reach them.",
         [FaultKind.OldAddresses] = "The addresses in nodes.conf are out of date. CLUSTER NODES on a node that "

@@ -334,6 +334,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             + "files of its shard. Then run SAVE on those of its nodes that still run, and copy that file too: a node "
             + "that returns can drop its keys, or empty another.",
         _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
+        { AreAllSlotsServed: true } when members.All(one => one.Answers || one.Refusal is not null) =>
+            "A node that returns as a replica drops its own keys. If it can have writes that its primary lacks, save "
+            + "them before it rejoins: copy its files, after a SAVE there if it still runs.",
         { AreAllSlotsServed: true } => "A failed node drops its own keys when it returns as a "
             + "replica, also if its primary has fewer or none. If they matter, first copy its files, block its way to "
             + "that primary, and run SAVE on the failed node as soon as it answers. Save the primary too: it drops its "

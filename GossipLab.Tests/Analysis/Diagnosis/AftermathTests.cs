@@ -65,7 +65,7 @@ public sealed class AftermathTests
     [Theory]
     [InlineData("redis8-replicas-lasting-partition",
         "copy its files. Until then, do not repair a cut that lasts, nor start a successor that is down.")]
-    [InlineData("redis8-replicas-partition", "they were gone when it had rejoined at 10:34:59.")]
+    [InlineData("redis8-replicas-partition", "it dropped them as it rejoined at 10:34:59.")]
     public void The_writes_of_a_primary_behind_a_cut_can_be_rescued_until_it_rejoins(string log, string end) =>
         Assert.EndsWith(end, Assert.Single(Diagnose(Read($"redis/{log}")).DataWarnings));
 

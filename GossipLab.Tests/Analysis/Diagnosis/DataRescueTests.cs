@@ -45,7 +45,7 @@ public sealed class DataRescueTests
     // n1 is replaced behind a cut, is kept from copying its successor, and takes the shard back with all its keys.
     [Fact]
     public void A_primary_that_has_taken_its_shard_back_needs_no_rescue_but_drops_the_writes_of_the_other() =>
-        Assert.EndsWith("If n5 took writes without it, they were gone when it had rejoined at 02:48:43.",
+        Assert.EndsWith("If n5 took writes without it, it dropped them as it rejoined at 02:48:43.",
             Assert.Single(Of("valkey-cut-primary-is-rescued").DataWarnings));
 
     // n1 restarts empty. Its replica n5 is cut off with all keys, and its log is missing.

@@ -68,6 +68,10 @@ public sealed class IncompleteRepairTests
         Of("consul-leader-steps-down-as-a-moved-server-returns").Notes,
         note => note.StartsWith("No fault that lasts explains the missing leader", StringComparison.Ordinal));
 
+    [Fact]
+    public void After_a_failed_recovery_the_advice_does_not_mix_the_two_ways() =>
+        Assert.StartsWith("Choose one way", Of("consul-peers-file-has-a-wrong-id").OngoingFirst[0].Advice);
+
     // With the right id, the same recovery brought writes back.
     [Fact]
     public void A_recovery_without_the_own_id_is_told_as_failed() => Assert.Contains(
@@ -98,7 +102,7 @@ public sealed class IncompleteRepairTests
     [Fact]
     public void A_rejection_is_over_when_the_agent_is_accepted_under_another_name() => Assert.Equal(
         IncidentStatus.Over,
-        Of("consul-clone-takes-the-name-after-the-id").Causes.Single(one => one.Kind == FaultKind.Rejected)
+        Of("consul-clone-takes-the-name-after-the-id").Causes.Single(one => one.Title.Contains("node id of n4"))
             .Period.Status);
 
     [Fact]

@@ -63,6 +63,17 @@ public sealed class VerdictNoteTests
         Assert.Contains("copy the data files", ClusterVerdict.Of(members, new() { Outage = "No slots." }).Text);
     }
 
+    [Fact]
+    public void A_node_that_refuses_connections_gets_no_advice_on_a_cut()
+    {
+        MemberReading[] members = [Answering, new("n1", MemberCondition.Down) { Refusal = "no program listens" }];
+
+        var text = ClusterVerdict.Of(members, new ClusterFacts { AreAllSlotsServed = true }).Text;
+
+        Assert.Contains("copy its files", text);
+        Assert.DoesNotContain("behind a cut", text);
+    }
+
     // After --cluster fix, the other primaries have their replicas, and only the failed nodes have the old keys.
     [Fact]
     public void The_files_of_a_failed_node_are_to_be_copied_also_if_each_primary_has_a_replica()
