@@ -126,10 +126,10 @@ internal static class KeyMismatches
         var restart = facts.Restarts
             .FirstOf(found => found.At > lines[0].At + Moment && inAll.ContainsKey(found.Author));
         var atFirst = CountPeers(lines.TakeWhile(found => !(found.At >= restart?.At)));
-        return atFirst.MaxBy(one => (one.Value, IsStranger(one.Key), inAll[one.Key], LastRestartOf(one.Key))).Key;
+        return atFirst.MaxBy(one => (one.Value, IsScanner(one.Key), inAll[one.Key], LastRestartOf(one.Key))).Key;
 
         // A scanner sends to one member, which is not the outsider because it meets another key later.
-        bool IsStranger(int member) => facts.Log.Members[member].IsAddress && inAll.Count > 2 && inAll[member] == 1
+        bool IsScanner(int member) => facts.Log.Members[member].IsAddress && inAll.Count > 2 && inAll[member] == 1
             && facts.Authors.All(author => facts.Log.Members[author].Addresses.Count > 0);
 
         TimeSpan? LastRestartOf(int member) =>

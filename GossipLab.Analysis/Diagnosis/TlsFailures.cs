@@ -43,7 +43,7 @@ internal static class TlsFailures
         LogFacts.Split(facts.Log.TlsErrors, MaxPause).Where(errors => errors.Count >= MinErrors);
 
     // If each log has its address, a further one can be that of a scanner, or of "gossiplab watch".
-    private static List<LogEvent> WithoutStrangers(LogFacts facts, List<LogEvent> errors) =>
+    private static List<LogEvent> WithoutNonMembers(LogFacts facts, List<LogEvent> errors) =>
         facts.Authors.All(author => facts.Log.Members[author].Addresses.Count > 0)
         && errors.FindAll(found => !facts.Log.Members[found.Subject].IsAddress) is [_, ..] own ? own : errors;
 
@@ -71,7 +71,7 @@ internal static class TlsFailures
     {
         var members = IsOfReplicas(facts)
             ? [.. errors.Select(found => found.Author).Distinct().Order()]
-            : RaftPort.FindEnds(WithoutStrangers(facts, errors));
+            : RaftPort.FindEnds(WithoutNonMembers(facts, errors));
         var scanner = IsOfReplicas(facts) ? "" : " An address that is no member's can be a scanner.";
         var between = members is [_] ? $"{facts.NamesOf(members)} and other members" : facts.NamesOf(members);
 

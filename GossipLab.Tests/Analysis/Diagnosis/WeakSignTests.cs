@@ -30,7 +30,7 @@ public sealed class WeakSignTests
 
     [Fact]
     public void An_outage_lasts_while_only_replicas_run() => Assert.Contains(
-        "Only replicas ran until 17:23:13", Of("valkey-replicas-start-before-their-primaries").Interruptions[0].Text);
+        "Only replicas ran until 17:23:13", Of("valkey-cold-start-begins-with-the-replicas").Interruptions[0].Text);
 
     [Fact]
     public void The_long_refusal_of_one_node_is_not_that_of_all() => Assert.Contains(
@@ -71,11 +71,11 @@ public sealed class WeakSignTests
 
     // 10.5.0.254 is "gossiplab watch" without the right key or certificate.
     [Fact]
-    public void A_stranger_does_not_make_the_member_that_it_asks_an_outsider() => Assert.StartsWith(
+    public void A_non_member_does_not_make_the_member_that_it_asks_an_outsider() => Assert.StartsWith(
         "n1 has another encryption key or label than n2, n3, n4 and n5",
-        Of("consul-stranger-and-server-with-other-keys").OngoingFirst[0].Title);
+        Of("consul-non-member-and-server-with-other-keys").OngoingFirst[0].Title);
 
     [Fact]
-    public void A_stranger_is_no_party_to_a_mismatch_of_TLS() =>
-        Assert.DoesNotContain("10.5.0.254", Assert.Single(Of("consul-stranger-during-a-new-authority").Causes).Title);
+    public void A_non_member_is_no_party_to_a_mismatch_of_TLS() =>
+        Assert.DoesNotContain("10.5.0.254", Assert.Single(Of("consul-non-member-during-a-new-authority").Causes).Title);
 }
