@@ -165,7 +165,8 @@ public sealed partial class DetectorConfiguration
             return null;
         }
 
-        var unset = IsComplete ? $"{Key} is not set, so it has its default, {ValueOf(Node)}. To set it, add"
+        var unset = IsComplete && Proof != SettingsProof.Unevaluated
+            ? $"{Key} is not set, so it has its default, {ValueOf(Node)}. To set it, add"
             : $"No value of {Key} was read, so its default, {ValueOf(Node)}, was assumed. To set it, add";
         return found.Syntax == ConfigurationSyntax.Flags ? $"{unset} this to the command line: --{LineOf(node)}"
             : $"{unset} this line to {found.Section ?? _format.FileTitle}: {LineOf(node)}";

@@ -98,7 +98,7 @@ internal static class DiagnosisSteps
         dated = UnprovedEnds.Amend(facts, PartitionSides.WithoutUnplaced(dated), state);
         dated = CutLinks.Amend(facts, FrozenProcesses.WithFreezeBeforeCut(facts, dated), state);
         dated = RaftServers.WithLostVote(facts, Reservations.WithKeptId(facts, dated), state);
-        dated = MistakenEpochs.WithAdvice(facts, Reservations.WithKeptSetting(facts, dated));
+        dated = DeniedVotes.WithAdvice(facts, Reservations.WithKeptSetting(facts, dated));
         dated = NewAddresses.AfterCut(facts, RenamedAgents.WithAdvice(facts, dated));
         dated = KeyMismatches.WithIgnoredKey(facts, MovedMembers.AfterCut(facts, dated));
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
@@ -248,7 +248,7 @@ internal static class DiagnosisSteps
         .. UnnoticedPrimaries.Describe(facts, state),
         .. RejectedReplicas.Describe(facts),
         .. NewAddresses.DescribeConfirmed(facts),
-        .. MistakenEpochs.DescribeRisk(facts),
+        .. DeniedVotes.DescribeRisk(facts),
         .. MutualSuspicions.Describe(facts, incidents),
         .. MutualSuspicions.DescribeOfPrimary(facts, incidents),
         .. MissedMembers.DescribeSecondFault(facts, incidents),

@@ -6,8 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class DuplicateIds
 {
-    private const string Advice = "Stop the one that was copied from the other, and delete its nodes.conf before you "
-        + "add it again. If both addresses lead to one process, set its cluster-announce-ip.";
+    private const string Advice = "Stop the one that was copied from the other, and move its nodes.conf and its "
+        + "snapshots aside before you add it again. If both addresses lead to one process, set its "
+        + "cluster-announce-ip.";
 
     private const string CheckOfMove = "Ask both addresses for CLUSTER MYID. If only one answers with this id, keep "
         + "that node and its files as they are. The rest holds only if both do.";
@@ -67,6 +68,11 @@ internal static class DuplicateIds
         bool IsStartOfCopy(LogEvent found) => found.Kind == LogEventKind.Started && found.Author == member
             && (first.At - found.At).Duration() <= Starting;
     }
+
+    /// <summary>Returns whether two running nodes have had the id of a member.</summary>
+    public static bool IsShared(LogFacts facts, int member) =>
+        facts.AlternatingAddresses.Where(found => found.Subject == member).OrderBy(found => found.At).FirstOrNull()
+            is { } first && !MayHaveMoved(facts, first);
 
     /// <summary>Returns whether a process starts while another with its id runs on.</summary>
     public static bool StartsBesideOther(LogFacts facts, LogEvent start) =>

@@ -12,6 +12,9 @@ internal static class FailedStarts
     private static readonly PhraseSearch DamagedStore =
         new(ProgramCatalog.Logs.SelectMany(log => log.DamagedStoreMarks));
 
+    private static readonly PhraseSearch DamagedMembers =
+        new(ProgramCatalog.Logs.SelectMany(log => log.DamagedMembersMarks));
+
     /// <summary>Returns an incident for each such member that is missed or unlisted without a cause.</summary>
     public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes)
     {
@@ -95,6 +98,13 @@ internal static class FailedStarts
         if (cause.Members is [var only] && FindError(facts, only) is { } error && DamagedStore.IsIn(error))
         {
             return cause with { Advice = $"{steps[0]} Stop no other server meanwhile." };
+        }
+
+        if (cause.Members is [var first, _, ..] && RaftServers.HaveMajority(facts, cause.Members)
+            && !facts.Log.Elections.Any(found => found.IsElection && found.At > cause.Period.From + Ending)
+            && cause.Members.All(member => FindError(facts, member) is { } own && DamagedStore.IsIn(own)))
+        {
+            return cause with { Advice = AdviseOnRecovery(facts, cause.Members, FindError(facts, first)) };
         }
 
         // A shutdown is no longer planned work if the start after it fails.
@@ -183,6 +193,18 @@ internal static class FailedStarts
         };
     }
 
+    // With Consul 1.7.3 these steps kept the keys.
+    private static string AdviseOnRecovery(LogFacts facts, IReadOnlyList<int> damaged, string? error)
+    {
+        var rest = facts.Servers.Except(damaged).Order().ToList();
+        var steps = rest.Count == 0 ? "Restore a snapshot to a new cluster, unless another server has its data."
+            : $"Copy all data folders. Then stop {facts.NameOf(rest[0])}, write raft/peers.json into its data folder, "
+                + "with [{\"id\": \"ID\", \"address\": \"HOST:8300\"}] and the ID from its file node-id, and start it. "
+                + "Once it leads, start the others with empty data folders. Writes that it had not got are lost.";
+        return $"The data of {facts.NamesOf(damaged)} is damaged: \"{error}\". Too few voters are left for a leader. "
+            + steps;
+    }
+
     private static string TitleOf(LogFacts facts, int member) =>
         $"{facts.NameOf(member)} has stopped, and cannot start again.";
 
@@ -193,6 +215,9 @@ internal static class FailedStarts
             + "while the other servers have a leader, move its data folder aside and start it empty; it then copies "
             + "their state. Without a leader, bring back the others first. If too few voters have their data for "
             + "a majority, recover with peers.json.",
+        var error when DamagedMembers.IsIn(error) => $"The nodes.conf of {facts.NameOf(member)} is damaged: "
+            + $"\"{error}\". Restore that file. Or, once another node serves its slots with their keys, move its "
+            + "folder aside, add the node as a new replica, and remove its old id (CLUSTER FORGET).",
         var error => $"Correct the error with which {facts.NameOf(member)} fails to start: \"{error}\".",
     };
 

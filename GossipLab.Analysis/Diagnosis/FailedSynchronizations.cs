@@ -23,7 +23,8 @@ internal static class FailedSynchronizations
         + "or FUNCTION KILL there.";
 
     private const string ProtectedAdvice = "Its primary answers DENIED: it is in protected mode, and refuses all "
-        + "clients of other machines too. Set a password there, or turn protected-mode off from its own machine.";
+        + "clients of other machines too. If a firewall guards it, turn protected-mode off from its own machine. A "
+        + "password ends that mode too, but then all clients need it, and the replicas as masterauth.";
 
     // After a failover, a primary can put off its replicas for some seconds.
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);

@@ -10,7 +10,7 @@ internal static class IdleReplicas
     public static IEnumerable<string> Describe(LogFacts facts)
     {
         var told = new HashSet<string?>();
-        var isDenied = MistakenEpochs.DescribeDenial(facts).Any();
+        var isDenied = DeniedVotes.DescribeDenial(facts).Any();
         foreach (var member in FindIdle(facts).Where(member => FindDemotion(facts, member) is null))
         {
             if (isDenied && facts.Log.Candidacies.Any(one => one.Author == member))

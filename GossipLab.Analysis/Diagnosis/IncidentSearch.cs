@@ -240,7 +240,8 @@ internal sealed class IncidentSearch(LogFacts facts)
             _ when CrashLoops.IsOfDisk(facts, cause) => OwnReports.DiskAdvice,
             _ when ReplicaCauses.IsHandover(facts, cause) => ReplicaCauses.HandoverAdvice,
             { Kind: FaultKind.Shutdown } when ReplicaCauses.IsShutdownOfReplicas(facts, cause)
-                && cause.Outages.Any(outage => EndState.HasNewId(facts, outage)) =>
+                && cause.Outages.Any(outage => EndState.HasNewId(facts, outage))
+                && !cause.Members.Any(member => DuplicateIds.IsShared(facts, member)) =>
                 "Check that it is a replica again (CLUSTER REPLICATE): it has lost its saved state.",
             _ when ReplicaCauses.IsShutdownOfReplicas(facts, cause) => ReplicaCauses.ShutdownAdvice,
             _ => facts.Log.Program.Advice.GetValueOrDefault(cause.Kind, cause.Advice),

@@ -480,6 +480,9 @@ public enum LogEventKind
     /// <summary>The author denies a replica its vote, because it has a higher config epoch for the slots.</summary>
     VoteDeniedForEpoch,
 
+    /// <summary>The author denies a replica its vote, because it does not know the primary of that replica.</summary>
+    VoteDeniedForPrimary,
+
     /// <summary>The author cannot form a new cluster, because it is a member of one already.</summary>
     BootstrapFailed,
 

@@ -39,6 +39,9 @@ internal sealed record LogVocabulary
     /// <summary>Parts of the errors with which a server refuses to start from a damaged log of Raft.</summary>
     public IReadOnlyList<string> DamagedStoreMarks { get; init; } = [];
 
+    /// <summary>Parts of the errors with which a node refuses to start from a damaged file of its members.</summary>
+    public IReadOnlyList<string> DamagedMembersMarks { get; init; } = [];
+
     /// <summary>Texts before the gossip port in the greeting of a member.</summary>
     public IReadOnlyList<string> BeforeOwnPort { get; init; } = [];
 

@@ -94,7 +94,11 @@ internal static class MemberCauses
         var member = lines.Where(found => found.IsJoin).Select(found => found.Author)
             .FirstOrDefault(FindMostNamed(facts, lines));
         var own = lines.FindAll(found => found.Concerns(member));
-        int[] others = [.. own.SelectMany(one => new[] { one.Author, one.Subject }).Except([member]).Order()];
+
+        // A member that has changed its data center rejects its own old entry too.
+        var changed = all.Where(one => one.Kind == LogEventKind.OtherDatacenter && one.Author == one.Subject)
+            .Select(one => one.Author).Append(member);
+        int[] others = [.. own.SelectMany(one => new[] { one.Author, one.Subject }).Except(changed).Order()];
         int[] named = [.. own.Where(found => found.Author == member).Select(found => found.Subject).Distinct().Order()];
         var clone = facts.By(member).LastOf(found => found.Kind == kind && found.Subject != member)?.Subject;
         string Reason(string has, string runs, string @is) => (kind, named) switch

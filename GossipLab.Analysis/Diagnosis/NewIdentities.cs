@@ -142,10 +142,13 @@ internal static class NewIdentities
         ? FindJoin(facts, facts.By(outage.Member).Last(found => found.Kind == LogEventKind.Identified)) : null;
 
     /// <summary>Says how some members got their new ids.</summary>
-    public static string DescribeOrigin(LogFacts facts, int[] members) =>
-        FindStarts(facts).Any(start => members.Contains(start.Author) && Resets.FindAt(facts, start) is not null)
-            ? $"{facts.NamesOf(members)} lost the state of the cluster, and got a new id."
-            : $"{facts.NamesOf(members)} started without the saved state of the cluster, under a new id.";
+    public static string DescribeOrigin(LogFacts facts, int[] members) => members switch
+    {
+        [var only] when DuplicateIds.IsShared(facts, only) => $"{facts.NameOf(only)} has left its first id behind.",
+        _ when FindStarts(facts).Any(one => members.Contains(one.Author) && Resets.FindAt(facts, one) is not null) =>
+            $"{facts.NamesOf(members)} lost the state of the cluster, and got a new id.",
+        _ => $"{facts.NamesOf(members)} started without the saved state of the cluster, under a new id.",
+    };
 
     /// <summary>Says which nodes are members again, but neither have a primary nor have served a replica.</summary>
     public static IEnumerable<string> DescribeIdle(LogFacts facts)

@@ -39,8 +39,8 @@ internal static class OrphanedClients
         {
             Title = $"{names} saw all servers leave, and no known line shows a join after their return at "
                 + $"{facts.TimeOf(back.At)}.",
-            Advice = $"{AdviseOnLastLeader(facts)}Tell {names} to join a server, or restart them. Nobody reconnects to "
-                + "a member that has left. Leave the servers as they are if they have a leader.",
+            Advice = $"{AdviseOnLastLeader(facts)}Tell {names} to join a server, or restart {names}. Nobody "
+                + "reconnects to a member that has left. Leave the servers as they are if they have a leader.",
             IsStated = true,
             From = back.At,
             To = facts.End,

@@ -65,10 +65,10 @@ internal static class RefusingPrimaries
     /// <summary>Returns the first of the refusals of a primary that lead up to a verdict; null if none do.</summary>
     public static LogEvent? FindFirstBefore(LogFacts facts, LogEvent verdict)
     {
-        var refusals = facts.Within(verdict.At - 2 * MaxUntilFlag, verdict.At).Where(found =>
+        var refusals = facts.Within(verdict.At - ProblemPeriod.Pause, verdict.At).Where(found =>
             found.Kind == LogEventKind.PrimaryRefused && ReplicationPeers.NamedThen(facts, found, verdict.Subject));
         return LogFacts.Split(refusals, MaxPause) is [.., [var first, .., var last]] && verdict.At - last.At <= MaxPause
-            && verdict.At - first.At <= MaxUntilFlag ? first : null;
+            ? first : null;
     }
 
     /// <summary>Returns the first refusal of a primary in the silence before its restart; null for none.</summary>

@@ -64,6 +64,8 @@ internal static class ReplacedPrimaries
     public static string DescribeKept(LogFacts facts, LogEvent request) =>
         CopyRequests.FindServed(facts, request.Author, request.At) is null
             && !DataLosses.Find(facts).Any(load => load.Author == request.Author && load.At < request.At)
+            && !(StaleReplicas.FindPrimary(facts, request.Author, request.At) is { } old
+                && Resets.FindLast(facts, old)?.At < request.At)
             ? " Until it rejoins, an old primary may still have them." : "";
 
     // A primary that follows its successor at once was running, and took writes without its replica.

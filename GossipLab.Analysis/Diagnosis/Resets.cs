@@ -36,11 +36,14 @@ internal static class Resets
         var back = facts.Next(member, LogEventKind.Available, refusal.At);
         var outage = facts.Outages.FirstOrDefault(one => one.Member == member && one.From >= reset.At - Moment
             && one.From <= reset.At + MajorityLosses.Together && !(one.From > back?.At));
+        var keys = facts.By(member, TimeSpan.MinValue, reset.At).LastOf(found => found.Kind is LogEventKind.Following
+            or LogEventKind.ReplicaConnected or LogEventKind.Promoted) is { Kind: not LogEventKind.Following }
+            ? " A primary can be reset only without keys: if it had slots, check INFO keyspace in its shard." : "";
         var cause = new LikelyCause(FaultKind.NodeReset, [member])
         {
             Title = $"{facts.NameOf(member)} was taken out of the cluster on request (CLUSTER RESET or del-node).",
             Advice = back is null ? Advice : "If you did not plan it, find out who ran the command. CLUSTER NODES "
-                + "shows whether the node has its old role again, and whether an old id is left.",
+                + $"shows whether the node has its old role again, and whether an old id is left.{keys}",
             IsStated = true,
             Period = new IncidentPeriod(reset.At, back?.At) { Basis = TimeBasis.Exact },
             For =

@@ -32,7 +32,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.BindFailed, LogEventKind.NameLost, LogEventKind.PrimaryProtected, LogEventKind.KeyIgnored,
         LogEventKind.SlotEmptied, LogEventKind.SlotExported, LogEventKind.SnapshotFormatUnknown,
         LogEventKind.VoteDeniedForEpoch, LogEventKind.RaftProhibited, LogEventKind.BootstrapFailed,
-        LogEventKind.SlotsDiffer, LogEventKind.AgentDenied, LogEventKind.CopyFailed,
+        LogEventKind.SlotsDiffer, LogEventKind.AgentDenied, LogEventKind.CopyFailed, LogEventKind.VoteDeniedForPrimary,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

@@ -73,7 +73,7 @@ internal static class StateRemarks
         .. Rescues(LoneLeaders.FindCautions(facts, causes)),
         .. Warnings(LoneLeaders.DescribeWithoutOthers(facts, state)),
         .. Warnings(LoneLeaders.DescribeFailedRecovery(facts)),
-        .. Warnings(MistakenEpochs.DescribeDenial(facts)),
+        .. Warnings(DeniedVotes.DescribeDenial(facts)),
         .. Warnings(FailedHandovers.DescribeTimeouts(facts)),
         .. Rescues(StaleReplicas.DescribeAway(facts, causes, state).Any() ? [] : FailedHandovers.DescribeLags(facts)),
         .. Rescues(FailedHandovers.DescribeWaits(facts)),

@@ -112,7 +112,7 @@ internal static class SwappedAddresses
     public static LikelyCause WithFlagsOfStart(LogFacts facts, LikelyCause cause)
     {
         if (facts.Log.Program.ReportsProbes || cause is not { Kind: FaultKind.Shutdown, Outages: [_, ..] }
-            || !cause.Outages.All(IsOfMove))
+            || !cause.Outages.All(IsOfMove) || cause.Members.Any(member => DuplicateIds.IsShared(facts, member)))
         {
             return cause;
         }
@@ -203,7 +203,7 @@ internal static class SwappedAddresses
         int[] lost =
         [
             .. changes.Where(change => HasReachedItself(facts, change) && MayMissOne(facts, change))
-                .Select(change => change.Author).Distinct().Order(),
+                .Select(change => change.Author).Distinct().Where(one => !DuplicateIds.IsShared(facts, one)).Order(),
         ];
         if (lost.Length > 0)
         {

@@ -150,7 +150,8 @@ internal static class UnreachedVoters
                 + $"{facts.TimeOf(refusals[0].At)}: it refuses connections, and has not joined since "
                 + $"{facts.NameOf(refusals[^1].Author)} was started.",
             Advice = "A voter that is down counts for the size of the majority, so this one has to run again. If it is "
-                + "gone for good or has another address now, remove it from the peers of Raft once they have a leader.",
+                + "gone for good or has another address now, remove it from the peers of Raft once they have a leader. "
+                + "If they elect none without it, only a recovery with peers.json helps.",
             IsStated = true,
             From = refusals[0].At,
             To = refusals[^1].At,

@@ -102,6 +102,12 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return "The cluster is created without replicas here: unless some are added, no primary is replaced.";
         }
 
+        if (RedisTopology.FindTooFewPods(text) is { } pods)
+        {
+            return $"The StatefulSet here has {pods} pods. If these are the whole cluster, not every primary has a "
+                + "replica, and one without is not replaced.";
+        }
+
         return RedisStarts.ForbidsFailover(text)
             ? "cluster-replica-no-failover is set here: such a replica never takes over by itself." : null;
     }
@@ -139,6 +145,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
         {
             return "Bitnami's images for a cluster are known to read their variable with flags only from Redis 7.4.3 "
                 + "and Valkey 8.1.2 on. Use such an image, or put the flags into the command.";
+        }
+
+        if (RedisServices.CallsValkeyInImageOfRedis(plain))
+        {
+            return "The image of Redis has no valkey-server, so the container does not start.";
         }
 
         if (RedisStarts.FindUnread(plain) is { } unread)

@@ -65,6 +65,7 @@ internal static class RedisLog
         IsWarning = IsWarning,
         IsOwnLine = line => RoleOf(line) is not null,
         PassingWarnings = Passing,
+        DamagedMembersMarks = ["corrupted cluster config file"],
         InUseMarks = ["Failed listening on port", "Address already in use", "is already used by a different"],
         ReadMember = ReadMember,
         ReadProcess = ReadProcess,
@@ -146,6 +147,7 @@ internal static class RedisLog
             OfId("Failover auth granted to", LogEventKind.Mentioned),
             OfAuthor(") > reqEpoch (", LogEventKind.VoteDeniedForEpoch),
             OfAuthor(") > reqConfigEpoch (", LogEventKind.VoteDeniedForEpoch),
+            .. Primary.Select(word => OfAuthor($"I don't know its {word}", LogEventKind.VoteDeniedForPrimary)),
             OfId("myself as a replica of", LogEventKind.Mentioned),
             new(" is now a replica of node ", LogEventKind.RoleLearned)
             {

@@ -44,6 +44,10 @@ internal static partial class RedisServices
         return services.Where(service => named.Contains(service) || !IsStandalone(CommentMask.Apply(service.Text)));
     }
 
+    /// <summary>Returns whether a text runs Valkey, and all of its images are the official one of Redis.</summary>
+    public static bool CallsValkeyInImageOfRedis(string plain) => ValkeyCommand().IsMatch(plain)
+        && AnyImage().Matches(plain) is [_, ..] images && images.All(image => image.Groups["redis"].Success);
+
     /// <summary>Returns whether a text has a variable with flags, and an image that is not known to read it.</summary>
     /// <remarks>Source: the files run.sh in bitnami/containers, and its pull requests 78628 and 80655.</remarks>
     public static bool HasImageWithoutFlags(string plain) =>
@@ -108,4 +112,11 @@ internal static partial class RedisServices
 
     [GeneratedRegex(@"\$[{(]?(?<name>\w+)", RegexOptions.NonBacktracking)]
     private static partial Regex VariableInUse();
+
+    [GeneratedRegex(@"command:[\s\[""'-]*valkey-server\b", RegexOptions.NonBacktracking)]
+    private static partial Regex ValkeyCommand();
+
+    [GeneratedRegex(@"\bimage:([ ""']*(?<redis>redis)([:@\s""']|$))?",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex AnyImage();
 }

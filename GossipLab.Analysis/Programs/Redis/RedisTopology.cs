@@ -19,6 +19,11 @@ internal static partial class RedisTopology
     public static bool LacksReplicas(string text) =>
         ReplicasIn(text).Contains(0) || (Creation().IsMatch(text) && !AddedReplicas().IsMatch(text));
 
+    /// <summary>Returns the pods of the only StatefulSet if 3 primaries with replicas need more; or null.</summary>
+    public static string? FindTooFewPods(string text) =>
+        StatefulSet().Count(text) == 1 && !ReplicasIn(text).Any() && FewPods().Match(text) is { Success: true } pods
+            ? pods.Groups["count"].Value : null;
+
     /// <summary>Returns each number of replicas per primary that the text names.</summary>
     public static IEnumerable<int> ReplicasIn(string text) =>
         Replicas().Matches(text).Select(found => int.Parse(found.Groups["count"].Value, CultureInfo.InvariantCulture));
@@ -28,6 +33,14 @@ internal static partial class RedisTopology
         + @"(?<count>[0-9]{1,3})\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
     private static partial Regex Replicas();
+
+    [GeneratedRegex(@"^kind: *StatefulSet\b", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex StatefulSet();
+
+    // The lines of the same document. With 1 or 2 pods, the set can be one shard of several.
+    [GeneratedRegex(@"^kind: *StatefulSet\b.*\n(([^-\n].*)?\n)*  replicas: +(?<count>[3-5])\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex FewPods();
 
     // A text with a port or a primary is a whole configuration, and not only some of its lines.
     // So is a command that names no file before its flags.

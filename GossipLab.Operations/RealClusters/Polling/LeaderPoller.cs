@@ -68,9 +68,10 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
     /// <param name="now">The present time.</param>
     public IReadOnlyList<LeaderFinding> Read(IReadOnlyList<MemberReading> members, Instant now)
     {
+        var counts = new ServerCounts(cluster, members);
         var groups = LoneMembers.WithoutStray(members).Select(one => one.Index)
             .Where(number => cluster.Member(number).Rpc is not null)
-            .GroupBy(number => cluster.Member(number).Servers?.Name ?? "")
+            .GroupBy(number => counts.GroupOf(cluster.Member(number).Servers))
             .Where(group => group.Any(number => members[number].Condition != MemberCondition.Gone)).ToList();
         var findings = new List<LeaderFinding>();
         var problemsSince = new Dictionary<string, Instant>();

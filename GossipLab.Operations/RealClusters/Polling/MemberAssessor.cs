@@ -45,10 +45,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         // No client is sent to a primary without slots, and each new node is one that has yet to learn the slots.
         var isOnlyIdle = outage is { IsIdle: true } && answers.Sum(answer => answer.OwnShare) is 1;
         var isTranslated = Redirects.AreTranslated(cluster, observers);
+        var servers = new ServerCounts(cluster, members);
         return (members, new ClusterFacts
         {
             Expected = Expected,
-            MissingServers = Expected > 0 ? 0 : CountMissingServers(members),
+            MissingServers = Expected > 0 ? 0 : servers.Missing,
             LeftServers = FindLeftServers(all),
             Left = [.. answers.Take(1).SelectMany(one => one.LeftNames).Except(NamesOf(_ => true))],
             FormerServers =
@@ -56,7 +57,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 .. observers.Where(member => _memories[member].WasServer && cluster.Member(member).Servers is null)
                     .Select(member => members[member].Name),
             ],
-            Shortage = FindShortage(members),
+            Shortage = servers.Shortage,
             HasServers = Array.Exists(all, member => cluster.Member(member).Servers is not null),
             HasOnlyClients = answers.Exists(answer => answer.NeedsServers) && Array.TrueForAll(all, member =>
                 cluster.Member(member).Servers is null || members[member].Condition == MemberCondition.Gone),
@@ -76,7 +77,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Removed = [.. all.Where(member => MayBeRetired(member, tallies, answers)).Select(one => members[one].Name)],
             DataLosses = [.. answers.Select(answer => answer.DataLoss).OfType<string>()],
             Doubt = FindDoubt(answers, tallies) ?? (isTranslated ? null : Redirects.Describe(answers))
-                ?? DescribeNonMembers(members, now) ?? DescribeHiddenShortage(members)
+                ?? DescribeNonMembers(members, now) ?? servers.DescribeMisnamed()
+                ?? DescribeHiddenShortage(members, servers)
                 ?? (isOnlyIdle ? $"{outage?.Outage} It has no slots, and may only be joining." : null),
             Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct()],
             IsBehindAddressTranslation = isTranslated,
@@ -390,10 +392,10 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     }
 
     // The expected number allows for servers that were removed on purpose, but a client can make up for a failed one.
-    private string? DescribeHiddenShortage(MemberReading[] members)
+    private string? DescribeHiddenShortage(MemberReading[] members, ServerCounts servers)
     {
         var hasClient = members.Index().Any(one => one.Item.Answers && cluster.Member(one.Index).Servers is null);
-        return Expected > 0 && hasClient && CountMissingServers(members) > 0
+        return Expected > 0 && hasClient && servers.Missing > 0
             ? "The cluster lists fewer servers than their bootstrap_expect, and the expected number also counts "
                 + "clients. If servers were removed on purpose, lower bootstrap_expect." : null;
     }
@@ -403,16 +405,6 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         .. all.Where(member => _memories[member].Fate == Fate.Left)
             .Select(cluster.Member).Where(one => one.Servers is not null).Select(one => one.Name),
     ];
-
-    private int CountMissingServers(MemberReading[] members) => LoneMembers.WithoutStray(members)
-        .Where(one => one.Item.Condition != MemberCondition.Gone).Select(one => cluster.Member(one.Index).Servers)
-        .OfType<ServerGroup>().GroupBy(servers => servers.Name)
-        .Sum(group => Math.Max(0, group.Max(servers => servers.Expected) - group.Count()));
-
-    private ServerShortage? FindShortage(MemberReading[] members) => LoneMembers.WithoutStray(members)
-        .Select(one => (one.Item.Answers, cluster.Member(one.Index).Servers)).GroupBy(one => one.Servers?.Name)
-        .Select(same => new ServerShortage(same.Count(one => one.Answers), same.Max(one => one.Servers?.Expected ?? 0)))
-        .Where(count => count.Answering < count.Expected).MinBy(count => (double)count.Answering / count.Expected);
 
     private string? FindDoubt(List<PollAnswer> answers, Tally[] tallies)
     {

@@ -243,4 +243,43 @@ public sealed class TimeoutSearchTests
 
     private static DetectorConfiguration Read(string text) =>
         GossipConfiguration.Read(text).Detector ?? throw new InvalidOperationException("not recognized");
+
+    [Theory]
+    [InlineData(3, "redis-server", false, true)]
+    [InlineData(6, "redis-server", true, true)]
+    [InlineData(6, "valkey-server", true, false)]
+    public void A_StatefulSet_needs_pods_for_replicas_and_a_program_of_its_image(
+        int pods, string program, bool allowsFailover, bool isComplete)
+    {
+        var read = Read($$"""
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: cache}
+            spec:
+              replicas: {{pods}}
+              template:
+                spec:
+                  containers:
+                  - name: redis
+                    image: redis:7.4
+                    command: ["{{program}}", "--cluster-enabled", "yes", "--cluster-node-timeout", "30000"]
+
+            """);
+
+        Assert.Equal((allowsFailover, isComplete), (read.AllowsFailover, read.IsComplete));
+    }
+
+    [Fact]
+    public void A_timeout_in_a_file_that_was_not_read_is_not_called_unset()
+    {
+        var read = Read("""
+            [Service]
+            ExecStart=/usr/bin/redis-server --cluster-enabled yes --cluster-node-timeout 5000
+            ExecStart=
+            ExecStart=/usr/bin/redis-server /etc/redis/new.conf
+
+            """);
+
+        Assert.StartsWith("No value of cluster-node-timeout was read", read.FindAddition(read.Node));
+    }
 }

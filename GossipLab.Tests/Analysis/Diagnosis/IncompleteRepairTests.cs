@@ -132,4 +132,36 @@ public sealed class IncompleteRepairTests
     [Fact]
     public void A_primary_is_not_back_because_another_node_answers_at_its_address() =>
         Assert.Contains("n1 has left or was shut down", Of("redis-node-without-a-log-takes-an-address").State!.Text);
+
+    // TAKEOVER then worked, and kept the keys.
+    [Fact]
+    public void A_forced_failover_is_not_advised_again_after_the_primary_was_forgotten()
+    {
+        var diagnosis = Of("redis-forced-failover-after-a-forget");
+
+        Assert.Contains(diagnosis.Cautions, text => text.Contains("it does not know its primary"));
+        Assert.Contains("FORCE will not work here", diagnosis.OngoingFirst[0].Advice);
+    }
+
+    [Fact]
+    public void A_primary_that_was_reset_is_not_said_to_have_the_lost_writes() => Assert.DoesNotContain(
+        Of("valkey-failover-is-forced-after-a-reset").Incidents, one => one.Title.Contains("may still have them"));
+
+    [Fact]
+    public void A_damaged_file_of_members_has_a_remedy() =>
+        Assert.Contains("add the node as a new replica", Of("redis-corrupted-state").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void Two_damaged_servers_of_three_get_the_steps_of_a_recovery_until_it_is_done()
+    {
+        const string Recording = "consul-survivor-recovers-beside-two-damaged-servers";
+
+        Assert.Contains("Then stop n1, write raft/peers.json", CopiedAt(Recording, "17:43:02").OngoingFirst[0].Advice);
+        Assert.DoesNotContain("Too few voters are left", Of(Recording).OngoingFirst[0].Advice);
+    }
+
+    [Fact]
+    public void Two_servers_with_the_same_wrong_data_center_do_not_differ() => Assert.All(
+        Of("consul-two-servers-change-their-data-center").Causes,
+        cause => Assert.EndsWith("than n1, n4 and n5.", cause.Title));
 }

@@ -78,4 +78,17 @@ public sealed class WeakSignTests
     [Fact]
     public void A_non_member_is_no_party_to_a_mismatch_of_TLS() =>
         Assert.DoesNotContain("10.5.0.254", Assert.Single(Of("consul-non-member-during-a-new-authority").Causes).Title);
+
+    [Fact]
+    public void Refusals_long_before_a_late_flag_belong_to_the_effect() => Assert.Contains(
+        "for at least 63.3 s", Assert.Single(Of("redis-primaries-have-a-longer-timeout").Interruptions).Text);
+
+    [Fact]
+    public void A_clone_is_not_said_to_have_moved_or_lost_its_state()
+    {
+        var diagnosis = Of("valkey-replica-starts-as-a-clone");
+
+        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("noaddr") || note.Contains("without the saved"));
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.Contains("where another node had been"));
+    }
 }

@@ -276,6 +276,21 @@ public sealed class LeaderVerdictTests
         Assert.StartsWith("Down: The servers in dc2 have no leader.", Lasting(Names(0), Names(0), None));
     }
 
+    // Seen with Consul 1.7.3 after a quick restart of two servers with -datacenter=dc2. Writes through n0 worked.
+    [Fact]
+    public void Servers_with_another_datacenter_are_neither_missing_nor_without_their_leader()
+    {
+        _members[1] = _members[1] with { Servers = new ServerGroup("dc2", 3) };
+        _members[2] = _members[2] with { Servers = new ServerGroup("dc2", 3) };
+
+        var text = Lasting(Names(0), Names(0), Names(0));
+
+        Assert.StartsWith("Unknown", text);
+        Assert.Contains("The servers name different datacenters: dc1 (n0), dc2 (n1, n2).", text);
+        Assert.DoesNotContain("missing", text);
+        Assert.DoesNotContain("does not answer", text);
+    }
+
     [Fact]
     public void A_minority_without_a_leader_proves_no_outage() => Assert.Equal(
         "Unknown: The servers may have no leader. There is no leader according to n0. The leader was not checked at "

@@ -1,22 +1,30 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// What a swap of addresses leaves behind. A node that dials the old address of a primary stores the config epoch of
-/// whoever answers there, if that is higher. It then denies its vote to the replicas of that primary, also after
-/// CLUSTER MEET and in a forced failover. Seen with Redis 8.8.0 and Valkey 9.1.0, where CLUSTER BUMPEPOCH mended it.
+/// Votes that are denied also in a forced failover. A node that dials the old address of a primary stores the config
+/// epoch of whoever answers there, if that is higher, and then takes the replicas of that primary for out of date. One
+/// that has forgotten a primary votes for none of its replicas. Seen with Redis 8.8.0 and Valkey 9.1.0.
 /// </summary>
-internal static class MistakenEpochs
+internal static class DeniedVotes
 {
+    private const string OfEpoch = "it has a higher config epoch for those slots. CLUSTER FAILOVER FORCE is denied in "
+        + "the same way. Look up the slots in CLUSTER NODES there. If the primary of that replica has them, as after a "
+        + "swap of addresses, start it, or run CLUSTER FAILOVER TAKEOVER if it is lost. If another node has them, "
+        + "promote nobody.";
+
+    private const string OfPrimary = "it does not know its primary, as after CLUSTER FORGET. CLUSTER FAILOVER FORCE is "
+        + "denied in the same way. If that primary is lost, and the replica has the keys, run CLUSTER FAILOVER "
+        + "TAKEOVER there.";
+
     private const int MinSwapped = 2;
 
     /// <summary>Returns a warning if such a denial is the last word on an election; otherwise nothing.</summary>
     public static IEnumerable<string> DescribeDenial(LogFacts facts) =>
-        from denial in facts.Log.Side.Of(LogEventKind.VoteDeniedForEpoch).TakeLast(1)
+        from denial in facts.Log.Side.Of(LogEventKind.VoteDeniedForEpoch)
+            .Concat(facts.Log.Side.Of(LogEventKind.VoteDeniedForPrimary)).OrderBy(found => found.At).TakeLast(1)
         where !facts.Within(denial.At, facts.End).Any(EndsElection)
-        select $"{facts.AuthorOf(denial)} denied a replica its vote at {facts.TimeOf(denial.At)}, because it has a "
-            + "higher config epoch for those slots. CLUSTER FAILOVER FORCE is denied in the same way. Look up the "
-            + "slots in CLUSTER NODES there. If the primary of that replica has them, as after a swap of addresses, "
-            + "start it, or run CLUSTER FAILOVER TAKEOVER if it is lost. If another node has them, promote nobody.";
+        select $"{facts.AuthorOf(denial)} denied a replica its vote at {facts.TimeOf(denial.At)}, because "
+            + (denial.Kind == LogEventKind.VoteDeniedForEpoch ? OfEpoch : OfPrimary);
 
     /// <summary>Adds to the advice for a lasting fault that the forced failover in it will not work.</summary>
     public static LikelyCause WithAdvice(LogFacts facts, LikelyCause incident) => incident.Period.Until is null
