@@ -30,8 +30,8 @@ internal sealed class NomadFormat : GossipFormat
     {
         reading.AddNote(ConfigurationNoteKind.Warning,
             "Nomad's servers gossip with memberlist's WAN profile, and no setting changes it: its settings can "
-            + "be measured, but not tuned. They judge clients by heartbeat_grace and min_heartbeat_ttl, which are not "
-            + "simulated");
+            + "be measured, but not tuned. They judge clients by their regular reports, with timeouts of their own "
+            + "in the block \"server\". That is not simulated");
         foreach (var entry in reading.Root.Entries.Where(entry => !IsAllowed(entry.Key)))
         {
             reading.AddNote(entry, ConfigurationNoteKind.Warning,

@@ -105,7 +105,7 @@ public sealed class PartialEvidenceTests
     [Fact]
     public void The_error_of_a_start_is_the_thing_to_correct()
     {
-        const string Quoted = "fails to start: .*corrupted cluster config file";
+        const string Quoted = "is damaged: .*corrupted cluster config file";
 
         Assert.Matches(Quoted, Assert.Single(Of("redis-corrupted-state").Causes).Advice);
         Assert.Matches(Quoted, string.Concat(Of("redis-corrupted-state", "redis-1").Notes));
