@@ -48,14 +48,19 @@ internal static class Consistency
             return null;
         }
 
-        if (facts.Vacancies is [.., { Election: null }] && state.Absent is [] && causes is [_, ..] && lasting is [])
+        return FindUnexplainedRefusals(facts, state);
+    }
+
+    /// <summary>Says what to do if the leader is missing, although all incidents are over and nobody is away.</summary>
+    public static IEnumerable<string> DescribeMissingLeader(LogFacts facts, EndState state, List<LikelyCause> incidents)
+    {
+        if (facts.Vacancies is [.., { Election: null }] && state.Absent is [] && !facts.Log.IsFiltered
+            && incidents is [_, ..] && incidents.TrueForAll(one => one.Period.Until is not null))
         {
-            return "No fault that lasts explains the missing leader. An election can take half a minute after the "
-                + "last one has ended: copy the logs again. If there is still none, compare the addresses of the "
+            yield return "No fault that lasts explains the missing leader. An election can take half a minute after "
+                + "the last one has ended: copy the logs again. If there is still none, compare the addresses of the "
                 + "peers of Raft with those of the servers.";
         }
-
-        return FindUnexplainedRefusals(facts, state);
     }
 
     private static string? FindUnexplainedRefusals(LogFacts facts, EndState state)

@@ -42,16 +42,15 @@ internal static class DemotedServers
 
     /// <summary>Adds to a failure of the second pool that its server, without a log, may run as a client.</summary>
     public static LikelyCause WithRival(LogFacts facts, LikelyCause cause) =>
-        cause is { Kind: FaultKind.SecondPool, Members: [var server], Period.Until: null }
-        && !facts.Log.Members[server].HasLog
-        && facts.Log.Updates.LastOf(found => found.Subject == server && found.At <= cause.From) is { } update
-        && cause.From - update.At <= 3 * Restart
+        cause is { Kind: FaultKind.SecondPool, Period.Until: null } && facts.Log.Updates.LastOf(found =>
+            !facts.Log.Members[found.Subject].HasLog && cause.Problems.FirstOf(one => one.Subject == found.Subject)
+                is { } miss && miss.At >= found.At && miss.At - found.At <= 3 * Restart) is { } update
             ? cause with
             {
-                Title = $"{cause.Title} But its tags changed at {facts.TimeOf(update.At)}, as when a server is "
-                    + "restarted as a client, which has no vote.",
-                Advice = $"First check that {facts.NameOf(server)} is still a server, and add its log. If it is one: "
-                    + cause.Advice,
+                Title = $"{cause.Title} But the tags of {facts.NameOf(update.Subject)} changed at "
+                    + $"{facts.TimeOf(update.At)}, as when a server is restarted as a client, which has no vote.",
+                Advice = $"First check that {facts.NameOf(update.Subject)} is still a server, and add its log. If it "
+                    + $"is one: {cause.Advice}",
             }
             : cause;
 

@@ -242,6 +242,7 @@ internal static class DiagnosisSteps
     private static List<string> FindUntold(
         LogFacts facts, List<LikelyCause> faults, List<LikelyCause> incidents, EndState state) =>
     [
+        .. Consistency.DescribeMissingLeader(facts, state, faults),
         .. OwnFaults.Describe(facts, state, isLasting: false),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
         .. UnseenPromotions.Describe(facts),
@@ -260,6 +261,7 @@ internal static class DiagnosisSteps
         .. UnseenFailures.DescribeReturns(facts, faults),
         .. OwnLines.DescribeAbortedShutdowns(facts),
         .. FailedStarts.DescribeSecondProcesses(facts, incidents),
+        .. LastTimeouts.DescribeSingle(facts, state, faults),
         .. FailedRequests.DescribeLastStall(facts, faults, state),
     ];
 

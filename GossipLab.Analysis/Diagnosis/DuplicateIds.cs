@@ -51,8 +51,8 @@ internal static class DuplicateIds
             Title = ofMove ?? $"The nodes at {addresses} have the same id.{order}",
             Advice = (renewed, ofMove) switch
             {
-                (not null, _) => "One of them has started under a new id since. Remove its first id with CLUSTER "
-                    + "FORGET if that is still listed.",
+                (not null, _) => "One of them has started under a new id since. Keep the id in the quoted lines: the "
+                    + "other node has it. Forget only an id that CLUSTER NODES lists as failed or as noaddr.",
                 (_, null) => Advice,
                 _ => $"{CheckOfMove} {Advice}",
             },

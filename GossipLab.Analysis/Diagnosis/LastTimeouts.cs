@@ -15,15 +15,7 @@ internal static class LastTimeouts
     /// <summary>Returns an incident without a cause if the others leave out such connections; otherwise none.</summary>
     public static IEnumerable<LikelyCause> Find(LogFacts facts, EndState state, List<LikelyCause> incidents)
     {
-        if (incidents.Count == 0 || facts.Log.IsFiltered)
-        {
-            yield break; // The summary is about them then.
-        }
-
-        var timeouts = PartialPartitions.FindTimeouts(facts, facts.Within(facts.End - Recent, facts.End))
-            .Where(found => facts.End - found.At <= Recent && !state.Absent.Any(one => found.Concerns(one.Member)))
-            .Where(found => !incidents.Exists(one => CanCause(one, found)) && !IsOutdated(facts, found))
-            .OrderBy(found => found.At).ToList();
+        var timeouts = FindUntold(facts, state, incidents);
 
         // The gossip exchanges its state only with members that it lists as alive, and only every 30 s.
         if (timeouts.Count < MinTimeouts && !timeouts.Exists(found => found.IsSync))
@@ -46,6 +38,23 @@ internal static class LastTimeouts
             For = [new("No connection could be made.", facts.LinesOf(timeouts))],
         };
     }
+
+    /// <summary>Tells of a single such connection, which is too little for an incident, if all are over.</summary>
+    public static IEnumerable<string> DescribeSingle(LogFacts facts, EndState state, List<LikelyCause> incidents) =>
+        from timeout in incidents.Exists(one => one.Period.Until is null) ? [] : FindUntold(facts, state, incidents)
+        select $"A connection of {facts.AuthorOf(timeout)} to {facts.NameOf(timeout.Subject)} failed at "
+            + $"{facts.TimeOf(timeout.At)}, and no incident explains it. That can be the first sign of a blocked "
+            + $"port: try a write through {facts.AuthorOf(timeout)}.";
+
+    // Without an incident, the summary is about them.
+    private static List<LogEvent> FindUntold(LogFacts facts, EndState state, List<LikelyCause> incidents) =>
+        incidents.Count == 0 || facts.Log.IsFiltered ? [] :
+        [
+            .. PartialPartitions.FindTimeouts(facts, facts.Within(facts.End - Recent, facts.End))
+                .Where(found => facts.End - found.At <= Recent && !state.Absent.Any(one => found.Concerns(one.Member)))
+                .Where(found => !incidents.Exists(one => CanCause(one, found)) && !IsOutdated(facts, found))
+                .OrderBy(found => found.At),
+        ];
 
     private static bool CanCause(LikelyCause incident, LogEvent timeout) => !LeavesPortsOpen(incident)
         && (incident.Members.Count == 0 || incident.Members.Any(timeout.Concerns))

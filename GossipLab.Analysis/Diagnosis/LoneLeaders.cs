@@ -119,8 +119,16 @@ internal static class LoneLeaders
         }
 
         return FindRecoveries(facts).FirstOf(alone => FindOldLeader(facts, alone) is null) is { } recovery
-            ? AdviseOrder(facts, recovery, servers, down) : null;
+            ? AdviseOrder(facts, recovery, servers, down) : AdviseAfterRecovery(facts, servers, down);
     }
+
+    // The election after a recovery can be in a log that is missing, or have had several voters.
+    private static string? AdviseAfterRecovery(LogFacts facts, IReadOnlyList<int> servers, int[] down) =>
+        facts.Log.Side.Of(LogEventKind.PeersRecovered) is [.., var line] && !down.Contains(line.Author)
+        && servers.All(server => IsAwaySince(facts, server, line.At))
+            ? $"Do not just start {facts.NamesOf(servers)} with the old data: {facts.AuthorOf(line)} has taken new "
+                + "peers from peers.json. A server that was not in that file has to start with an empty data folder."
+            : null;
 
     /// <summary>Returns whether a server leads alone since an election after a time. A tail can lack why.</summary>
     public static bool LeadsSince(LogFacts facts, TimeSpan time) => facts.Log.Side.Of(LogEventKind.ElectedAlone)

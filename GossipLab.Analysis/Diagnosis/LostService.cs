@@ -372,7 +372,7 @@ internal static class LostService
                 + "you planned the shutdown, the leader stepped down meanwhile, as it does without a majority. Check "
                 + "that all other servers run and vote before you stop one: a server can return without its vote.",
             _ when hasServer && FindNonVoter(facts, cause) is { } waiting => "Even if you planned the shutdown, "
-                + $"{facts.NameOf(waiting)} had no vote when another server was stopped, so no majority was left. "
+                + $"{facts.NameOf(waiting)} had no vote when another server was stopped, which can cost the majority. "
                 + "Check that all other servers vote before you stop one.",
             _ when hasServer && causes.Exists(IsFullDiskOfOther) => "Even if you planned the shutdown, another server "
                 + "could not write then. Check that all other servers store entries before you stop one.",

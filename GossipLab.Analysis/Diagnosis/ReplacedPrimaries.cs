@@ -66,7 +66,7 @@ internal static class ReplacedPrimaries
             && !DataLosses.Find(facts).Any(load => load.Author == request.Author && load.At < request.At)
             && !(StaleReplicas.FindPrimary(facts, request.Author, request.At) is { } old
                 && Resets.FindLast(facts, old)?.At < request.At)
-            ? " Until it rejoins, an old primary may still have them." : "";
+            ? " Until it rejoins, an old primary may still have them. Save them there before you repair a cut." : "";
 
     // A primary that follows its successor at once was running, and took writes without its replica.
     private static IEnumerable<DataWarning> DescribeForced(LogFacts facts) =>

@@ -24,7 +24,7 @@ public sealed class DataRescueTests
 
     [Fact]
     public void A_forced_failover_leaves_the_last_writes_on_the_old_primary() => Assert.EndsWith(
-        "Until it rejoins, an old primary may still have them.",
+        "Until it rejoins, an old primary may still have them. Save them there before you repair a cut.",
         Of("redis-two-cut-off-primaries-are-taken-over").Incidents[^1].Title);
 
     [Fact]

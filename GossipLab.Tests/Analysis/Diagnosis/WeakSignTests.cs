@@ -21,6 +21,7 @@ public sealed class WeakSignTests
         var diagnosis = Of("redis-clone-gets-an-id-of-its-own");
 
         Assert.Equal(IncidentStatus.Over, Assert.Single(diagnosis.Causes).Period.Status);
+        Assert.Contains("Keep the id in the quoted lines", diagnosis.Causes[0].Advice);
         Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("had no keys", StringComparison.Ordinal));
     }
 
@@ -91,4 +92,18 @@ public sealed class WeakSignTests
         Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("noaddr") || note.Contains("without the saved"));
         Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.Contains("where another node had been"));
     }
+
+    [Fact]
+    public void One_failed_connection_after_all_incidents_gets_a_note() => Assert.Contains(
+        Of("consul-former-leader-cannot-connect-out").Notes,
+        note => note.StartsWith("A connection of n2 to n1 failed at 18:15:49", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_recovery_without_its_election_still_keeps_the_old_data_out() => Assert.Contains(
+        "Do not just start n3", Of("consul-recovery-of-two-without-the-log-of-one").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void An_open_incident_without_a_cause_can_explain_a_missing_leader() => Assert.DoesNotContain(
+        Of("consul-rejected-port-beside-a-server-without-a-vote").Notes,
+        note => note.StartsWith("No fault that lasts", StringComparison.Ordinal));
 }
