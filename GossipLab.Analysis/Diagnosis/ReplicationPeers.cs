@@ -54,9 +54,9 @@ internal static class ReplicationPeers
         var same = facts.By(request.Author, TimeSpan.MinValue, request.At).LatestFirst()
             .SkipWhile(found => found != request)
             .Where(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified)
-            .TakeWhile(found => found.Kind == LogEventKind.Following && found.Address == request.Address).ToList();
+            .TakeWhile(found => found.Kind == LogEventKind.Following && found.Address == request.Address);
         var first = same.LastOrNull() ?? request;
-        return same.Select(attempt => FindJustMoved(facts, attempt)).FirstOrDefault(moved => moved is not null)
+        return FindMoved(facts, first, request)
             ?? FindOwner(facts, first)
             ?? facts.Addresses.FindUnmoved(address)
             ?? facts.Within(request.At - Moment, request.At + Moment)
@@ -235,9 +235,10 @@ internal static class ReplicationPeers
     }
 
     // Two nodes can swap their addresses. A replica turns to the new one of its primary as soon as it learns it.
-    private static int? FindJustMoved(LogFacts facts, LogEvent request) => facts
-        .By(request.Author, request.At - Moment / 10, request.At).TakeWhile(found => found != request).LastOrNull()
-        is { Kind: LogEventKind.AddressChanged } move && move.Address == request.Address
-        && move.Subject != request.Author && facts.TakenAddresses.TrueForAll(one => one.Change != move)
-            ? move.Subject : null;
+    private static int? FindMoved(LogFacts facts, LogEvent first, LogEvent last) => facts
+        .By(first.Author, first.At - Moment / 10, last.At)
+        .LastOf(move => move.Kind == LogEventKind.AddressChanged && move.Address == first.Address
+            && move.Subject != first.Author && facts.TakenAddresses.TrueForAll(one => one.Change != move)
+            && facts.By(first.Author, move.At, move.At + Moment / 10).SkipWhile(found => found != move).Skip(1)
+                .FirstOrNull() is { Kind: LogEventKind.Following } next && next.Address == move.Address)?.Subject;
 }

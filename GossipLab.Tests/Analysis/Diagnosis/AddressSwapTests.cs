@@ -44,6 +44,6 @@ public sealed class AddressSwapTests
     // n1 pings itself, and reports n2 at its own address first.
     [Fact]
     public void A_node_is_not_said_to_return_at_the_address_of_another() => Assert.DoesNotContain(
-        Of("valkey-vote-is-denied-after-a-swap").Incidents.SelectMany(incident => incident.For),
+        Of("valkey-primary-reports-another-at-its-own-address").Incidents.SelectMany(incident => incident.For),
         evidence => evidence.Text.StartsWith("n2 returned", Ordinal) && evidence.Text.Contains("10.0.0.2", Ordinal));
 }
