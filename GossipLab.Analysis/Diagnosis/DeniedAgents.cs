@@ -20,7 +20,7 @@ internal static class DeniedAgents
         int[] members = [.. denials.Select(found => found.Author).Distinct().Order()];
         yield return new LikelyCause(FaultKind.AccessDenied, members)
         {
-            Title = $"The ACLs deny the own requests of {facts.NamesOf(members)}. Such an agent stays alive in the "
+            Title = $"The ACLs deny internal requests of {facts.NamesOf(members)}. Such an agent stays alive in the "
                 + "gossip, but cannot update its node in the catalog.",
             Advice = "Give each an agent token that the servers know (acl.tokens.agent), with write access to its "
                 + "node. If ACLs were just turned on, applications need tokens too.",

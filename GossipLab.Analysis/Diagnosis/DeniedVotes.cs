@@ -12,8 +12,8 @@ internal static class DeniedVotes
         + "swap of addresses, start it, or run CLUSTER FAILOVER TAKEOVER if it is lost. If another node has them, "
         + "promote nobody.";
 
-    private const string OfPrimary = "it does not know its primary, as after CLUSTER FORGET. CLUSTER FAILOVER FORCE is "
-        + "denied in the same way. If that primary is lost, and the replica has the keys, run CLUSTER FAILOVER "
+    private const string OfPrimary = "it does not know its primary, as after CLUSTER FORGET. Until it does, CLUSTER "
+        + "FAILOVER FORCE is denied too. If that primary is lost, and the replica has the keys, run CLUSTER FAILOVER "
         + "TAKEOVER there.";
 
     private const int MinSwapped = 2;
@@ -26,10 +26,10 @@ internal static class DeniedVotes
         select $"{facts.AuthorOf(denial)} denied a replica its vote at {facts.TimeOf(denial.At)}, because "
             + (denial.Kind == LogEventKind.VoteDeniedForEpoch ? OfEpoch : OfPrimary);
 
-    /// <summary>Adds to the advice for a lasting fault that the forced failover in it will not work.</summary>
+    /// <summary>Adds to the advice for a lasting fault that the forced failover in it can be denied.</summary>
     public static LikelyCause WithAdvice(LogFacts facts, LikelyCause incident) => incident.Period.Until is null
         && incident.Advice.Contains("FAILOVER FORCE", StringComparison.Ordinal) && DescribeDenial(facts).Any()
-            ? incident with { Advice = $"FORCE will not work here: see the note on the vote. {incident.Advice}" }
+            ? incident with { Advice = $"FORCE can be denied too: see the note on the vote. {incident.Advice}" }
             : incident;
 
     /// <summary>Returns a note if primaries have reached themselves, and no vote was denied yet.</summary>

@@ -32,7 +32,7 @@ internal static class LastCopies
         {
             var doubt = refused[false].All(member => HasGotKeys(facts, member)) ? ""
                 : " The logs do not rule out that it is empty: check INFO keyspace before you promote it.";
-            var wait = state.MayLackMembers ? "" : " If the primary saves no keys, let the replica take over first.";
+            var wait = state.MayLackMembers ? "" : " If the primary saves no keys, start it only after a failover.";
             yield return $"{facts.NamesOf([.. refused[false]])} {Risk} Before you start the primary, {Rescue}{doubt}"
                 + wait;
         }

@@ -224,7 +224,7 @@ internal static class ReplicationPeers
         static bool IsAttempt(LogEvent found) => found.Kind == LogEventKind.Following;
     }
 
-    // After a restart a replica dials a saved address, where a node can be of whose move it knows nothing.
+    // After a restart, a replica dials a saved address. Another node can have moved there while it was down.
     private static int? FindOwner(LogFacts facts, LogEvent request)
     {
         var before = facts.By(request.Author, TimeSpan.MinValue, request.At).TakeWhile(one => one != request).ToList();

@@ -60,7 +60,7 @@ internal static class SwappedAddresses
         select new LikelyCause(FaultKind.Unknown, [primary])
         {
             Title = $"{facts.NameOf(primary)} refuses the connections of its replica, so it has ended, unless a "
-                + $"firewall does that. No flag and no failover may come: {facts.NamesOf(lost)} may have lost its "
+                + $"firewall does that. It may never be flagged or replaced: {facts.NamesOf(lost)} may have lost its "
                 + "address (noaddr), and then cannot suspect it.",
             Advice = $"Start {facts.NameOf(primary)} with its data if it is down. Only if it is lost for good, run "
                 + $"CLUSTER FAILOVER TAKEOVER on {facts.AuthorOf(refusal.First)}: after such a move, FORCE can get "

@@ -21,7 +21,7 @@ public sealed class AddressSwapTests
         Assert.Contains("10.0.0.2:6379 (n1) refuses connections, but is not flagged as", diagnosis.State?.Text);
         var incident = Assert.Single(diagnosis.Others);
         Assert.Equal(IncidentStatus.Ongoing, incident.Period.Status);
-        Assert.Contains("No flag and no failover may come: n2 may have lost its address", incident.Title);
+        Assert.Contains("It may never be flagged or replaced: n2 may have lost its address", incident.Title);
         Assert.Contains("TAKEOVER on n4", incident.Advice);
     }
 
@@ -34,7 +34,7 @@ public sealed class AddressSwapTests
 
     [Fact]
     public void The_advice_does_not_offer_the_forced_failover_that_is_denied() => Assert.Contains(
-        "FORCE will not work here", Of("redis-vote-is-denied-after-a-swap-and-a-meet").OngoingFirst[0].Advice);
+        "FORCE can be denied too", Of("redis-vote-is-denied-after-a-swap-and-a-meet").OngoingFirst[0].Advice);
 
     // After CLUSTER BUMPEPOCH on both, the replica of n1 took over by itself.
     [Fact]

@@ -85,7 +85,7 @@ public sealed class IncompleteRepairTests
         var cause = Assert.Single(Of("consul-client-restarts-with-a-wrong-token").Causes);
 
         Assert.Equal(FaultKind.AccessDenied, cause.Kind);
-        Assert.StartsWith("The ACLs deny the own requests of n2 and n5.", cause.Title);
+        Assert.StartsWith("The ACLs deny internal requests of n2 and n5.", cause.Title);
     }
 
     // n1 was wiped and bootstrapped while n2 and n3 were down. After their return, stale reads gave other keys there.
@@ -140,7 +140,7 @@ public sealed class IncompleteRepairTests
         var diagnosis = Of("redis-forced-failover-after-a-forget");
 
         Assert.Contains(diagnosis.Cautions, text => text.Contains("it does not know its primary"));
-        Assert.Contains("FORCE will not work here", diagnosis.OngoingFirst[0].Advice);
+        Assert.Contains("FORCE can be denied too", diagnosis.OngoingFirst[0].Advice);
     }
 
     [Fact]
