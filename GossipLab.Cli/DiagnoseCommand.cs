@@ -82,7 +82,8 @@ internal static class DiagnoseCommand
         mayEndEarlier = cause.Period.MayEndEarlier,
         explainedShare = Math.Round(cause.Share, 3),
         title = cause.Title,
-        advice = cause.Advice,
+        advice = string.Join(' ', cause.Steps),
+        steps = cause.Steps,
         speaksFor = cause.For.Select(evidence => new { text = evidence.Text, lines = evidence.Lines }),
         speaksAgainst = cause.Against.Select(evidence => new { text = evidence.Text, lines = evidence.Lines }),
     };

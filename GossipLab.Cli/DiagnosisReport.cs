@@ -26,7 +26,7 @@ internal static class DiagnosisReport
             text.Append(Line(cause.Title));
             cause.For.ToList().ForEach(evidence => Add(text, "+", evidence));
             cause.Against.ToList().ForEach(evidence => Add(text, "-", evidence));
-            text.Append(Line($"  Next: {cause.Advice}"));
+            AddSteps(text, cause.Steps);
         }
 
         text.Append(effects[false].Any() ? "\n" : "");
@@ -60,6 +60,18 @@ internal static class DiagnosisReport
     private static string SubjectOf(ClusterDiagnosis diagnosis) =>
         diagnosis is { Causes: [var first, ..], OngoingFirst: { Count: > 1 } all }
             ? $" of incident {all.ToList().IndexOf(first) + 1}" : "";
+
+    private static void AddSteps(StringBuilder text, IReadOnlyList<string> steps)
+    {
+        if (steps is [var only])
+        {
+            text.Append(Line($"  Next: {only}"));
+            return;
+        }
+
+        text.Append(Line("  Next:"));
+        text.AppendJoin("", steps.Select((step, place) => Line($"   {place + 1}. {step}")));
+    }
 
     private static void AddRoles(StringBuilder text, ClusterDiagnosis diagnosis)
     {

@@ -178,6 +178,8 @@ internal static class AbsenceSentences
                 ("was reset, and is back without slots", "were reset, and are back without slots"),
             Absence.Reset => ("was reset, and is outside the cluster", "were reset, and are outside the cluster"),
             Absence.Retired => ("was replaced by a new server", "were replaced by new servers"),
+            Absence.Replaced when same.TrueForAll(one => DuplicateIds.FindOriginal(facts, one.Member) is not null) =>
+                ("has left its own id behind", "have left their own ids behind"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
             Absence.NotRejoined => DescribeOutside(facts, same),
             Absence.Suspected => ($"may still be suspected{byWhom}", $"may still be suspected{byWhom}"),

@@ -33,8 +33,9 @@ internal static class BlockedBusPorts
             return false;
         }
 
-        // Verdicts arrive at that port, and only an answer from there clears a flag.
-        var wasReached = facts.By(outage.Member, start.At, outage.From).Any(found => found.Kind == LogEventKind.Failed)
+        // Verdicts and votes arrive at that port, and only an answer from there clears a flag.
+        var wasReached = facts.By(outage.Member, start.At, outage.From).Any(found =>
+                found is { Kind: LogEventKind.Failed } or { Kind: LogEventKind.Promoted, IsForced: false })
             || facts.About(outage.Member, start.At, outage.From).Any(found => found.Kind == LogEventKind.Joined);
 
         // A node that runs would go on to replicate.
@@ -54,7 +55,9 @@ internal static class BlockedBusPorts
             Title = $"{cause.Title} It had just been restarted, so it may also have run with a blocked port of the "
                 + "cluster bus.",
             Advice = cause.Period.Until is not null ? cause.Advice
-                : $"Ask it with PING. If it answers, check the firewall for that port. If not: {cause.Advice}",
+                : AdviceSteps.Join(
+                    "Ask it with PING. If it answers, check the firewall for that port, and skip the rest.",
+                    cause.Advice),
         };
     }
 

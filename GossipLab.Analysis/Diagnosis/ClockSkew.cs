@@ -50,11 +50,15 @@ internal sealed record ClockSkew(int Author, TimeSpan Shift, SkewKind Kind)
     public static string? DescribePossible(ClusterLog log, List<ClockSkew> skews)
     {
         var possible = skews.FindAll(skew => skew.Kind == SkewKind.Possible
-            && log.Members[skew.Author].Namesake is null);
+            && log.Members[skew.Author].Namesake is null && !HasSharedId(skew.Author));
         var names = possible.ConvertAll(skew => log.Members[skew.Author].Name);
         return names.Count == 0 ? null : "This answer holds only if the clocks agree, which no line confirms for "
             + $"{LogFacts.List(names)}: other logs have similar reports at other times. A freeze or a cut can cause "
             + "that too, and so can logs of another cluster.";
+
+        // Each of the two gets only a part of the messages for that id.
+        bool HasSharedId(int member) =>
+            log.Members[member].CopyStart is not null || log.Members.Any(one => one.CopyStart?.Original == member);
     }
 
     private static string DescribeStep(TimeSpan step) =>

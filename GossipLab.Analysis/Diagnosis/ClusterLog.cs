@@ -294,6 +294,9 @@ public sealed record LogMember(string Name)
     /// <summary>Its start under the name of another agent, which nobody has listed; null without such.</summary>
     internal Namesake? Namesake { get; init; }
 
+    /// <summary>Index of the running node whose id it has started with, and when; null if it has not.</summary>
+    internal (int Original, TimeSpan At)? CopyStart { get; init; }
+
     /// <summary>The ends of its processes that systemd reports, in the order of time.</summary>
     internal IReadOnlyList<ServiceExit> Exits { get; init; } = [];
 

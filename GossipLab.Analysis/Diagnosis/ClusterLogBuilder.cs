@@ -146,7 +146,8 @@ internal sealed class ClusterLogBuilder
         }
 
         var log = Link(sources, assumptions, program);
-        if (Namesakes.Separate(log, sources, _names, _store.Events))
+        if (Namesakes.Separate(log, sources, _names, _store.Events)
+            || CopiedNodes.Separate(log, sources, _names, _store.Events))
         {
             log = Link(sources, assumptions, program);
         }

@@ -57,7 +57,7 @@ internal static class CrashLoops
                 + earlier + DescribeHangs(facts, outages, hang)
                 + (hang is null ? DescribeEnd(facts, outages, last) : "")
                 + (emptied is { } loss ? $" {Consequences.LossOf(facts, loss)}" : ""),
-            Advice = hang is null ? StoppedProcesses.Advice : $"{HangAdvice} {StoppedProcesses.Advice}",
+            Advice = hang is null ? StoppedProcesses.Advice : $"{HangAdvice}\n{StoppedProcesses.Advice}",
             IsStated = true,
             Period = new IncidentPeriod(from, isOver ? last.At : null)
             {

@@ -8,11 +8,17 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal sealed class DataCenterNames
 {
+    private const string Of = " of ";
+
     private readonly NameTable _dataCenters = new(byte.MaxValue);
 
     /// <summary>Returns a name of that pool without its data center.</summary>
     public static ReadOnlySpan<char> ServerOf(ReadOnlySpan<char> name) =>
         name.LastIndexOf('.') is > 0 and var dot ? name[..dot] : name;
+
+    /// <summary>Returns the parts of a name such as "s2 of dc2"; null for other names.</summary>
+    public static (string Server, string DataCenter)? Split(string name) =>
+        name.Split(Of) is [var server, var dataCenter] ? (server, dataCenter) : null;
 
     /// <summary>Returns the number of the data center in a name, from 1 on; 0 for none, or if too many.</summary>
     public byte NumberOf(ReadOnlySpan<char> name) =>
@@ -39,7 +45,7 @@ internal sealed class DataCenterNames
                 continue;
             }
 
-            var own = names.Add($"{names.Names[found.Subject]} of {_dataCenters.Names[found.DataCenter - 1]}");
+            var own = names.Add($"{names.Names[found.Subject]}{Of}{_dataCenters.Names[found.DataCenter - 1]}");
             if (own >= 0)
             {
                 found = found with { Subject = own };

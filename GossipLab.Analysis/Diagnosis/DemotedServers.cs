@@ -49,8 +49,8 @@ internal static class DemotedServers
             {
                 Title = $"{cause.Title} But the tags of {facts.NameOf(update.Subject)} changed at "
                     + $"{facts.TimeOf(update.At)}, as when a server is restarted as a client, which has no vote.",
-                Advice = $"First check that {facts.NameOf(update.Subject)} is still a server, and add its log. If it "
-                    + $"is one: {cause.Advice}",
+                Advice = AdviceSteps.Under($"First check that {facts.NameOf(update.Subject)} is still a server, and "
+                    + "add its log. If it is one:", cause.Advice),
             }
             : cause;
 

@@ -29,7 +29,7 @@ internal static class DeniedVotes
     /// <summary>Adds to the advice for a lasting fault that the forced failover in it can be denied.</summary>
     public static LikelyCause WithAdvice(LogFacts facts, LikelyCause incident) => incident.Period.Until is null
         && incident.Advice.Contains("FAILOVER FORCE", StringComparison.Ordinal) && DescribeDenial(facts).Any()
-            ? incident with { Advice = $"FORCE can be denied too: see the note on the vote. {incident.Advice}" }
+            ? incident with { Advice = $"FORCE can be denied too: see the note on the vote.\n{incident.Advice}" }
             : incident;
 
     /// <summary>Returns a note if primaries have reached themselves, and no vote was denied yet.</summary>

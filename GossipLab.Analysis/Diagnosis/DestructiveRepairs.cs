@@ -53,7 +53,8 @@ internal static class DestructiveRepairs
         {
             var isTold = isWarned
                 ? incident.Advice.Contains(AsTheNoteSays, StringComparison.Ordinal) : HasOwnRescue(incident);
-            return IsOpen(incident) && !isTold ? incident with { Advice = $"{SaveFirst} {incident.Advice}" } : incident;
+            return !IsOpen(incident) || isTold
+                ? incident : incident with { Advice = AdviceSteps.Join(SaveFirst, incident.Advice) };
         }
     }
 

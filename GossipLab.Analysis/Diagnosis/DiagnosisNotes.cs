@@ -59,7 +59,8 @@ internal static class DiagnosisNotes
             yield return string.Create(CultureInfo.InvariantCulture,
                 $"{log.SkippedEvents:N0} lines about the cluster were not used: the limits are ")
                 + $"{LogFacts.Count(ClusterLogReader.MaxEvents, "event")} and "
-                + $"{LogFacts.Count(ClusterLogReader.MaxMembers, "member")}. Choose the minutes around the problem.";
+                + $"{LogFacts.Count(ClusterLogReader.MaxMembers, "member")}. An incident can have begun earlier than "
+                + "stated. Choose the minutes around the problem.";
         }
 
         if (log.UnusedFiles.Count > 0 && log.Events.Count > 0)

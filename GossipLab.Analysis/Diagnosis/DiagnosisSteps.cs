@@ -222,7 +222,8 @@ internal static class DiagnosisSteps
     private static void AddUnnamed(LogFacts facts, List<LikelyCause> causes, EndState state, List<LikelyCause> others)
     {
         others.AddRange(SwappedAddresses.FindUnflagged(facts));
-        others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
+        others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others])
+            .Select(one => FailedStarts.Amend(facts, one)));
         others.AddRange(HiddenShutdowns.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(UnjoinedMembers.FindIncidents(facts, state, [.. causes, .. others]));
         others.AddRange(UnjoinedMembers.FindGroup(facts, state));

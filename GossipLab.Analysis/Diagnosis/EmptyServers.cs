@@ -48,7 +48,7 @@ internal static class EmptyServers
         return cause with
         {
             Title = $"{title} {rest}",
-            Advice = $"{Rescue} {cause.Advice}",
+            Advice = $"{Rescue}\n{cause.Advice}",
             Period = cause.Period with { Until = null, LastSeen = starts[^1].At },
         };
     }
@@ -147,9 +147,11 @@ internal static class EmptyServers
             : "Check the keys.";
         if (HasMissedEntries(facts, election.Author, start))
         {
+            var amount = WereAwayTogether(facts, election, start)
+                ? " There can have been none: the third server was missed at about the same time." : "";
             return new DataWarning(election.At, $"Data may be lost: {winner} had been away, and was elected at "
                 + $"{facts.TimeOf(election.At)}, when {emptied} was back without the state of Raft and could vote for "
-                + $"it. Writes from its absence are then gone. {rescue}") { HasRescue = hasRescue };
+                + $"it. Writes from its absence are then gone.{amount} {rescue}") { HasRescue = hasRescue };
         }
 
         return away.Length == 0 ? null : new DataWarning(election.At, $"Data may be lost: {winner} was elected at "
@@ -175,6 +177,15 @@ internal static class EmptyServers
         outage => outage is { IsFailed: true, First.IsSecondPool: false } && outage.Listers.Contains(start.Author)
             && outage.From < start.At && (outage.IsOpen || outage.End > start.At - StartDuration));
 
+    // One of three servers cannot store a write, unless it has elected itself alone.
+    private static bool WereAwayTogether(LogFacts facts, LogEvent election, LogEvent start)
+    {
+        var outages = facts.Servers.Except([start.Author]).Select(server => facts.OutagesOf(server)
+            .LastOrDefault(one => !one.First.IsSecondPool && one.Contains(start.At - StartDuration))).ToList();
+        return outages is [{ } one, { } other] && (one.From - other.From).Duration() <= 2 * StartDuration
+            && !FindWins(facts).Any(won => won.At > one.From && won.At < election.At - Moment);
+    }
+
     private static bool WasReplaced(LogFacts facts, LogEvent start, TimeSpan until) => facts.Log.RaftConnections
         .Any(found => found.Subject == start.Author && found.At > start.At && found.At < until);
 
@@ -193,7 +204,8 @@ internal static class EmptyServers
             yield break;
         }
 
-        if (rest.Length > 0 && MayHaveJoinedOldCluster(facts, starts[0]))
+        var hasLeader = facts.Log.Elections.Any(found => found.IsElection && found.At > starts[0].At);
+        if (rest.Length > 0 && hasLeader && !HasFormedCluster(facts, starts[0]))
         {
             yield return new DataWarning(starts, $"Data may be lost: all servers but {facts.NamesOf(rest)} came back "
                 + $"without the state of Raft. If {facts.NamesOf(rest)} still had it, they got it from there: check "
@@ -203,8 +215,12 @@ internal static class EmptyServers
 
         if (rest.Length > 0)
         {
+            var areWaiting = !hasLeader && !HasFormedCluster(facts, starts[0]);
+            var step = !areWaiting ? "Keep that data folder, and check the keys."
+                : "Copy that data folder. If the others still have no leader, bring that server back with it: they can "
+                    + "get the keys there.";
             yield return new DataWarning(starts, $"Data is lost unless it is still on {facts.NamesOf(rest)}: the other "
-                + "servers came back without the state of Raft. Keep that data folder, and check the keys.");
+                + $"servers came back without the state of Raft. {step}") { HasRescue = areWaiting };
             yield break;
         }
 
@@ -213,10 +229,8 @@ internal static class EmptyServers
             + "a new cluster without the keys and ACLs of the old one. Restore a snapshot.");
     }
 
-    // A leader follows, and no line shows a new cluster.
-    private static bool MayHaveJoinedOldCluster(LogFacts facts, LogEvent start) =>
-        facts.Log.Elections.Any(found => found.IsElection && found.At > start.At)
-        && !facts.Log.Side.Of(LogEventKind.Bootstrapped).Concat(facts.Log.Side.Of(LogEventKind.FirstEntries))
+    private static bool HasFormedCluster(LogFacts facts, LogEvent start) =>
+        facts.Log.Side.Of(LogEventKind.Bootstrapped).Concat(facts.Log.Side.Of(LogEventKind.FirstEntries))
             .Any(found => found.At > start.At);
 
     // A cluster that has just been formed has no snapshot to send.

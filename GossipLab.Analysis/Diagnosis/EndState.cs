@@ -74,8 +74,6 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             from cause in refusing
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
-        absent.RemoveAll(one => one.Kind == Absence.Left
-            && DuplicateIds.FindShutdownOfOne(facts, one.Member) is not null);
         absent = ReportedExits.WithDown(facts, absent);
         absent.AddRange(FindCutOff(facts, causes, absent));
         absent.AddRange(FindEarlier(facts, absent));
@@ -253,7 +251,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         && causes.Any(cause => SilentMembers.IsOnlySilent(cause, one.Member)
             || facts.Log.Members[one.Member] is { IsInferred: true, HasLog: false }
             || (cause is { Kind: FaultKind.Partition, Period.Until: null } && !facts.Log.Members[one.Member].HasFile)
-            || (StoppedProcesses.RestsOnRefusals(cause) && cause.Members.Contains(one.Member))
+            || (cause.Members.Contains(one.Member)
+                && (StoppedProcesses.RestsOnRefusals(cause) || RefusingPrimaries.IsFlaggedLate(facts, cause)))
             || NewAddresses.FindChangeBefore(facts, cause, one.Member) is not null
             || (cause.Affected.Contains(one.Member)
                 && (BlockedBusPorts.MayExplain(facts, cause) || Recoveries.MayRestOnOldVerdict(facts, cause)))
@@ -391,6 +390,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         if (!HasNewId(facts, outage) || OwnLines.FindFinalShutdown(facts, outage.Member) is not null)
         {
             return null;
+        }
+
+        if (DuplicateIds.FindOriginal(facts, outage.Member) is not null)
+        {
+            return facts.By(outage.Member).LastOf(found => found.Kind == LogEventKind.Resumed);
         }
 
         var start = facts.By(outage.Member).Last(found => found.Kind == LogEventKind.Identified);

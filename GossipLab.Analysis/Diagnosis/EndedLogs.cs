@@ -27,7 +27,7 @@ internal static class EndedLogs
         }
 
         var first = $"The log of {facts.NameOf(member)} ends at {facts.TimeOf(last)}: look whether its process runs.";
-        return incident with { Advice = $"{first} {incident.Advice}" };
+        return incident with { Advice = $"{first}\n{incident.Advice}" };
 
         bool IsMissedAfter(TimeSpan time) => incident.Kind == FaultKind.Unknown && time < incident.From
             && IsListedByMost(facts, incident.Outages[^1]) && Onsets.HasCredibleWitness(facts, incident.Outages[^1]);

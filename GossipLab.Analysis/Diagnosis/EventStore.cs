@@ -19,7 +19,10 @@ internal sealed class EventStore
     // Making room reads all events, so it is given up once it frees less than this.
     private const double MinFreedShare = 0.1;
 
+    private static readonly TimeSpan LoopInterval = TimeSpan.FromSeconds(0.1);
+
     private readonly Dictionary<(LogEventKind, int Author, int Subject), Series> _series = [];
+    private readonly Dictionary<int, TimeSpan> _lastOfLoop = []; // By author.
     private List<StoredText> _texts = [];
     private bool _canDropEvents = true;
     private bool _canDropTexts = true;
@@ -43,6 +46,11 @@ internal sealed class EventStore
     /// <summary>Adds an event, with its line unless that repeats a recent one.</summary>
     public void Add(LogEvent found, ReadOnlySpan<char> line, ReadOnlySpan<char> label)
     {
+        if (IsOfBusyLoop(found))
+        {
+            return;
+        }
+
         if (Events.Count == ClusterLogReader.MaxEvents && _canDropEvents)
         {
             DropOldestEvents();
@@ -61,6 +69,24 @@ internal sealed class EventStore
 
         var text = _texts.Count < ClusterLogReader.MaxTexts ? AddText(found, line, label) : -1;
         Events.Add(found with { Line = text });
+    }
+
+    // Consul 1.7.3 reports a failed accept 100,000 times a second, which would displace all other events.
+    private bool IsOfBusyLoop(LogEvent found)
+    {
+        if (found.Kind != LogEventKind.OutOfFiles)
+        {
+            return false;
+        }
+
+        ref var last = ref CollectionsMarshal.GetValueRefOrAddDefault(_lastOfLoop, found.Author, out var exists);
+        if (exists && (found.At - last).Duration() < LoopInterval)
+        {
+            return true;
+        }
+
+        last = found.At;
+        return false;
     }
 
     private int AddText(LogEvent found, ReadOnlySpan<char> line, ReadOnlySpan<char> label)

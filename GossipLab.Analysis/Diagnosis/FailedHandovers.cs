@@ -133,13 +133,14 @@ internal static class FailedHandovers
                 .Any(found => found != won && found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted));
 
     /// <summary>Returns the line in which the running primary of a new one had lost it for good.</summary>
-    /// <remarks>A primary goes on to take writes without its replica, and its shutdown does not wait for it.</remarks>
-    public static LogEvent? FindLastLoss(LogFacts facts, LogEvent won)
+    /// <remarks>A primary goes on to take writes without its replica, and its shutdown does not wait for it.
+    /// Each attempt that fails afterward leaves the same line.</remarks>
+    public static LogEvent? FindLastingLoss(LogFacts facts, LogEvent won)
     {
         var met = facts.By(won.Author, TimeSpan.MinValue, won.At)
             .LastOf(found => found != won && found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
         var loss = facts.Within(met?.At + Moment ?? won.At - ProblemPeriod.Pause, won.At - Moment)
-            .LastOf(found => found.Kind == LogEventKind.ReplicaLost && found.Author != won.Author
+            .FirstOf(found => found.Kind == LogEventKind.ReplicaLost && found.Author != won.Author
                 && facts.Addresses.Of(won.Author) == facts.AddressOf(found));
         return met?.Kind == LogEventKind.Started ? null : loss;
     }

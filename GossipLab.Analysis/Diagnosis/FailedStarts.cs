@@ -76,7 +76,7 @@ internal static class FailedStarts
     /// <summary>Puts the error before the advice of an incident that lasts.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
-        if (cause.Period.Until is not null)
+        if (cause.Period.Until is not null || cause.Kind == FaultKind.OverloadedMember)
         {
             return cause;
         }
@@ -113,7 +113,7 @@ internal static class FailedStarts
             steps.Add(cause.Advice);
         }
 
-        return cause with { Advice = string.Join(' ', steps) };
+        return cause with { Advice = AdviceSteps.Join(steps) };
     }
 
     /// <summary>Returns the errors of the members that are in no incident that lasts.</summary>
@@ -198,9 +198,9 @@ internal static class FailedStarts
     {
         var rest = facts.Servers.Except(damaged).Order().ToList();
         var steps = rest.Count == 0 ? "Restore a snapshot to a new cluster, unless another server has its data."
-            : $"Copy all data folders. Then stop {facts.NameOf(rest[0])}, write raft/peers.json into its data folder, "
-                + "with [{\"id\": \"ID\", \"address\": \"HOST:8300\"}] and the ID from its file node-id, and start it. "
-                + "Once it leads, start the others with empty data folders. Writes that it had not got are lost.";
+            : $"Copy all data folders.\nThen stop {facts.NameOf(rest[0])}, write raft/peers.json into its data folder, "
+                + "with [{\"id\": \"ID\", \"address\": \"HOST:8300\"}] and the ID from its file node-id, and start it."
+                + "\nOnce it leads, start the others with empty data folders. Writes that it had not got are lost.";
         return $"The data of {facts.NamesOf(damaged)} is damaged: \"{error}\". Too few voters are left for a leader. "
             + steps;
     }

@@ -45,8 +45,14 @@ internal static class FailedSynchronizations
     ];
 
     private static bool IsLong(LogFacts facts, List<LogEvent> replies) => replies[^1].At - replies[0].At >= MinDuration
+        || (replies.Count > 1 && HasMetUnknownFormat(facts, replies))
         || (replies.Count >= ManyAttempts && replies[^1].At - replies[0].At >= MaxRetry
             && facts.End - replies[^1].At <= MaxRetry);
+
+    // No further attempt can succeed then.
+    private static bool HasMetUnknownFormat(LogFacts facts, List<LogEvent> replies) => EventIndex
+        .Within(facts.Log.Side.Of(LogEventKind.SnapshotFormatUnknown), replies[0].At, replies[^1].At)
+        .Any(found => found.Author == replies[0].Author);
 
     private static List<List<LogEvent>> SplitAtResults(LogFacts facts, IEnumerable<LogEvent> replies)
     {

@@ -105,7 +105,7 @@ internal static class FarSides
         cause is { Kind: FaultKind.Partition, Period.Until: null } && facts.Log.Program.ReportsProbes;
 
     private static string AdviseJoin(string name, LikelyCause cut) =>
-        $"Tell {name} to join, or restart it. If that fails, the cut lasts. {cut.Advice}";
+        $"Tell {name} to join, or restart it. If that fails, the cut lasts.\n{cut.Advice}";
 
     // A server without a leader asks for votes every few seconds, also those that the gossip lists as failed. A cut
     // of the gossip alone lets these requests pass all the time, so connections must have timed out before.

@@ -23,7 +23,7 @@ internal static class IdleReplicas
             var advice = LastCopies.HasStartedEmpty(facts, member)
                 ? "Bring the primary back with its data. Only if that is lost, run CLUSTER FAILOVER FORCE on the "
                     + "replica, which may be empty."
-                : facts.Log.Program.Advice.GetValueOrDefault(FaultKind.FailoverBlocked);
+                : AdviceSteps.AsSentences(facts.Log.Program.Advice.GetValueOrDefault(FaultKind.FailoverBlocked, ""));
             yield return $"The replica {facts.NameOf(member)} runs and cannot reach its primary, but has not taken "
                 + $"over. {reason} {(told.Add(advice) ? advice : "The same steps apply.")}";
         }

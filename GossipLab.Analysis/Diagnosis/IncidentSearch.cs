@@ -19,9 +19,9 @@ internal sealed class IncidentSearch(LogFacts facts)
     // In the order of their evidence: each sees only the problems that those before it do not explain.
     private static readonly Func<LogFacts, Explanation?>[] Specific =
     [
-        MemberCauses.Rejected, MemberCauses.NameConflict, KeyMismatches.Find, MemberCauses.LeftInRing,
-        MemberCauses.SingleInstance, DuplicateIds.Find, Resets.Find, MergedClusters.Find, WrongAddresses.Find,
-        TakeoverSplits.Find, MovedNodes.FindIncident, SwappedAddresses.FindFalseFlags,
+        MemberCauses.Rejected, StalePoolEntries.Find, MemberCauses.NameConflict, KeyMismatches.Find,
+        MemberCauses.LeftInRing, MemberCauses.SingleInstance, DuplicateIds.Find, Resets.Find, MergedClusters.Find,
+        WrongAddresses.Find, TakeoverSplits.Find, MovedNodes.FindIncident, SwappedAddresses.FindFalseFlags,
         SwappedAddresses.FindNeedlessFailovers,
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, SlowScripts.Find, UnroutedAddresses.Find,

@@ -182,9 +182,10 @@ internal static class InterruptionSearch
             && !(LeaderVacancy.FindKnown(facts, report.Author, report.At - MaxHold)?.At <= last.At);
     }
 
-    // A registration needs a leader. A request from before an election can fail after it.
+    // A registration needs a leader, and so does a replication. A request from before an election can fail after it.
     private static bool MayBeOver(LogFacts facts, InterruptionReport gap) =>
         RaftServers.HasRegainedContact(facts, gap.First.Author, gap.Last)
+        || facts.Log.RaftConnections.Any(found => found.Subject == gap.First.Author && found.At > gap.Last)
         || facts.Log.Registrations.Any(found =>
             found.Kind == LogEventKind.Registered && found.Author == gap.First.Author && found.At > gap.Last)
         || (gap.First.Kind == LogEventKind.LeaderMissing && gap.Last - gap.LastFound <= MaxHold

@@ -33,7 +33,7 @@ internal static class KeyMismatches
         {
             Advice = $"{facts.NamesOf(lines.ConvertAll(line => line.Author))} ignored the configured key, because a "
                 + "keyring file exists. If that key is the right one, remove serf/*.keyring from the data folder, and "
-                + $"restart. {cause.Advice}",
+                + $"restart.\n{cause.Advice}",
             For = [.. cause.For, new("The keyring file has priority.", facts.LinesOf(lines))],
         };
     }
@@ -77,8 +77,10 @@ internal static class KeyMismatches
         var unchanged = lastLines.Select(last => (Peer: PeerOf(member, last), last.At))
             .Where(one => facts.Next(one.Peer, LogEventKind.Started, one.At + Moment) is null).Select(one => one.Peer);
         var period = FindPeriod(facts, exclusion, lastLines);
-        var present = DescribePeers(facts, unchanged.ToList() is [_, ..] lasting ? lasting : peers);
-        var past = period.Status == IncidentStatus.Unknown ? present : DescribePeers(facts, peers);
+        var parties = WithoutVisitors(facts, peers, own);
+        var lasting = unchanged.Intersect(parties).ToList();
+        var present = DescribePeers(facts, lasting.Count > 0 ? lasting : parties);
+        var past = period.Status == IncidentStatus.Unknown ? present : DescribePeers(facts, parties);
         return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
         {
             Title = $"{name} has another encryption key or label than {present}{crash}",
@@ -190,6 +192,14 @@ internal static class KeyMismatches
     }
 
     // In logs without their start, no line ties the names of the members to their addresses.
+    // Beside members, an address with a single line can be that of a scanner, or of "gossiplab watch".
+    private static List<int> WithoutVisitors(LogFacts facts, HashSet<int> peers, List<LogEvent> lines)
+    {
+        var addresses = peers.Where(peer => facts.Log.Members[peer].IsAddress).ToList();
+        var visitors = addresses.Where(peer => lines.Count(found => found.Concerns(peer)) == 1);
+        return [.. peers.Count > addresses.Count ? peers.Except(visitors) : peers];
+    }
+
     private static string DescribePeers(LogFacts facts, IEnumerable<int> peers)
     {
         var byForm = peers.Order().ToLookup(peer => facts.Log.Members[peer].IsAddress);

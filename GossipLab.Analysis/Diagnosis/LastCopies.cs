@@ -58,7 +58,7 @@ internal static class LastCopies
         if (refused.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null) && state.MayLackMembers
             && !facts.AllOutages.Any(outage => outage.IsOpen) && !MajorityLosses.IsRegained(facts))
         {
-            yield return LostService.Repair;
+            yield return ShardRepairs.Repair;
         }
 
         var away = StaleReplicas.DescribeAway(facts, causes, state).ToList();

@@ -91,7 +91,8 @@ internal sealed class LateElections
         return HasTermEnded(winner, term, report) || (IsSilentAndFailed(winner, report.At) && !IsBehindCut(report))
             || StaysFailedForAuthor(winner, report) || RefusesAround(winner, report.At)
             || (term is null && BeginsWithoutLeading(winner, report))
-            || (MayBeOld(report) && Misses.Of(report.Author, report.At + Moment, report.At + MaxQuiet).Any());
+            || ((MayBeOld(report) || IsRepeatedAfterRestart(report, winner))
+                && Misses.Of(report.Author, report.At + Moment, report.At + MaxQuiet).Any());
     }
 
     // The winner's log lacks the election, and only members that are catching up report it now.
@@ -105,8 +106,7 @@ internal sealed class LateElections
     private bool IsCatchingUp(LogEvent report, int winner)
     {
         var author = report.Author;
-        if (Reports.Of(author, TimeSpan.MinValue, report.At - Ending).LastOrNull() is { } earlier
-            && FindWinner(earlier) == winner && StartsAndStops.Of(author, earlier.At, report.At).Any())
+        if (IsRepeatedAfterRestart(report, winner))
         {
             return true;
         }
@@ -115,6 +115,10 @@ internal sealed class LateElections
             && Listings.Of(winner, report.At - MaxQuiet, report.At)
                 .Any(found => found.Kind == LogEventKind.Joined && found.Author == author);
     }
+
+    private bool IsRepeatedAfterRestart(LogEvent report, int winner) =>
+        Reports.Of(report.Author, TimeSpan.MinValue, report.At - Ending).LastOrNull() is { } earlier
+        && FindWinner(earlier) == winner && StartsAndStops.Of(report.Author, earlier.At, report.At).Any();
 
     // Its log has ended, and no process listens at its port of Raft before and after the report.
     private bool RefusesAround(int winner, TimeSpan at)
@@ -146,9 +150,15 @@ internal sealed class LateElections
     {
         var at = report.At;
         var margin = Returns.Of(report.Author, at - Ending, at + Moment).Any() ? MaxQuiet : Moment;
-        if (term is not { } last || !(_log.Members[winner].Last > at - margin))
+        if (!(_log.Members[winner].Last > at - margin))
         {
             return false;
+        }
+
+        // A tail can have lost the term, but a process that has started since would report a new one.
+        if (term is not { } last)
+        {
+            return StartsAndStops.Of(winner, TimeSpan.MinValue, at - Ending).Any() && !_log.IsFiltered;
         }
 
         if (last.Kind != LogEventKind.LeadershipLost)

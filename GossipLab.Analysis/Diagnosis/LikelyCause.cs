@@ -132,6 +132,9 @@ public enum FaultKind
     /// <summary>The servers deny the own requests of an agent, because its token is missing or unknown.</summary>
     AccessDenied,
 
+    /// <summary>The pool between data centers still lists a server under a data center that it has left.</summary>
+    StalePoolEntry,
+
     /// <summary>A member was taken for failed, and no cause was found.</summary>
     Unknown,
 }
@@ -144,8 +147,11 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>The cause as a sentence, with the names of the members.</summary>
     public required string Title { get; init; }
 
-    /// <summary>What to check or change next.</summary>
+    /// <summary>What to check or change next, with one step on each line.</summary>
     public required string Advice { get; init; }
+
+    /// <summary>The steps of the advice, in the order in which to take them. Each has one or more sentences.</summary>
+    public IReadOnlyList<string> Steps => AdviceSteps.Split(Advice);
 
     /// <summary>Time of the first event that the cause explains.</summary>
     public TimeSpan From { get; init; }

@@ -114,7 +114,7 @@ internal static class LoadFailures
     private static LikelyCause Join(LikelyCause end, LikelyCause failed) => end with
     {
         Title = $"{end.Title} {failed.Title}",
-        Advice = $"{end.Advice} If a start fails again: {failed.Advice}",
+        Advice = AdviceSteps.Join(end.Advice, AdviceSteps.Under("If a start fails again:", failed.Advice)),
         From = failed.From,
         Share = end.Share + failed.Share,
         Period = end.Period with { From = failed.Period.From },

@@ -16,6 +16,7 @@ internal sealed class LogSource(int index, string path)
 
     private readonly List<(LogSilence Time, bool EndsWithEvent)> _silences = [];
     private readonly List<string> _ownNames = [];
+    private readonly Dictionary<string, TimeSpan?> _firstStarts = []; // By own name.
     private readonly HashSet<LogProgram> _programs = new(ReferenceEqualityComparer.Instance);
     private TimeSpan? _lastEvent;
     private bool _hasAdvanced;
@@ -43,6 +44,9 @@ internal sealed class LogSource(int index, string path)
 
     /// <summary>Its start, if that was under the name of another agent; otherwise null.</summary>
     public Namesake? Namesake { get; private set; }
+
+    /// <summary>Its start with the id of another node that ran; otherwise null.</summary>
+    public CopiedId? CopiedId { get; set; }
 
     /// <summary>What notices a line that a filter for trouble would have dropped.</summary>
     public FilteredLogs Filter { get; } = new();
@@ -161,13 +165,10 @@ internal sealed class LogSource(int index, string path)
     /// <summary>Starts a new file, which may be older than the previous one.</summary>
     public void BeginFile() => Now = null;
 
-    public void AddOwnName(string name)
-    {
-        if (_ownNames.Count < MaxOwnNames && !_ownNames.Contains(name))
-        {
-            _ownNames.Add(name);
-        }
-    }
+    public void AddOwnName(string name) => AddOwnName(name, Now);
+
+    /// <summary>Returns when the member first started under a name; null if no line with a time shows that.</summary>
+    public TimeSpan? FindFirstStartAs(string name) => _firstStarts.GetValueOrDefault(name) + Shift;
 
     /// <summary>Records the name under which the member ran before the log begins.</summary>
     public void AddFormerName(string name) => _ownNames.Insert(0, name);
@@ -210,7 +211,7 @@ internal sealed class LogSource(int index, string path)
         Saved = later.Saved;
         _silences.AddRange(later._silences);
         LimitSilences();
-        later._ownNames.ForEach(AddOwnName);
+        later._ownNames.ForEach(name => AddOwnName(name, later._firstStarts.GetValueOrDefault(name)));
         LikelyName ??= later.LikelyName;
         OwnHost ??= later.OwnHost;
         GossipPort = later.GossipPort ?? GossipPort;
@@ -283,6 +284,15 @@ internal sealed class LogSource(int index, string path)
         if (time > Last)
         {
             Last = time;
+        }
+    }
+
+    private void AddOwnName(string name, TimeSpan? at)
+    {
+        if (_ownNames.Count < MaxOwnNames && !_ownNames.Contains(name))
+        {
+            _ownNames.Add(name);
+            _firstStarts[name] = at;
         }
     }
 

@@ -345,8 +345,8 @@ internal static class LoneLeaders
         {
             Title = $"{name} and {facts.NameOf(rival.Author)} led at the same time, each with its own data. "
                 + DescribeElection(facts, alone),
-            Advice = $"{Check} If they differ, save a snapshot of each side: both can have taken writes. Then stop the "
-                + "side that you give up, and start it with an empty data folder, and without bootstrap mode "
+            Advice = $"{Check}\nIf they differ, save a snapshot of each side: both can have taken writes.\nThen stop "
+                + "the side that you give up, and start it with an empty data folder, and without bootstrap mode "
                 + "(bootstrap, bootstrap_expect = 1). Servers with one leader again can still have different keys.",
             IsStated = true,
             From = from,

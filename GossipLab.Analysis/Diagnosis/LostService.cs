@@ -3,19 +3,6 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says what the members that are missing at the end mean for the clients of the cluster.</summary>
 internal static class LostService
 {
-    public const string Repair = $"Without a majority of the primaries, no replica takes over. {Rescue} Then wake the "
-        + "primaries that only hang, and start those that have their data. For one that is lost for good, run CLUSTER "
-        + "FAILOVER TAKEOVER on a replica on which INFO keyspace shows the keys.";
-
-    // The keys can be only in the memory of a replica that runs, and of which no line tells.
-    private const string Rescue = "A primary that returns without keys empties its replicas: first run SAVE on those, "
-        + "and copy the data files of the whole shard.";
-
-    private const string Restart = $"Nodes refuse commands. {Rescue} Then start what is down, first a primary that has "
-        + "its data. Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica of it that has the keys "
-        + "(INFO keyspace), if there is one: it can lack the last writes, and the primary then drops them. If most "
-        + "primaries are away, FORCE gets no votes, and only TAKEOVER works.";
-
     private const string WithoutVote = "A leader has removed it from the voters, so its start alone does not restore "
         + "the majority. Bring back the other servers first, or repair their network if they run. Then start it.";
 
@@ -32,7 +19,7 @@ internal static class LostService
     {
         if (!facts.Log.Program.ReportsProbes)
         {
-            return WithRepair(facts, causes.ConvertAll(cause => WithStart(facts, cause, state)), state);
+            return ShardRepairs.Advise(facts, causes, state);
         }
 
         if (!causes.Exists(cause => cause.Kind is FaultKind.Shutdown or FaultKind.FrozenProcess || IsLastingEnd(cause)))
@@ -75,6 +62,7 @@ internal static class LostService
     public static IEnumerable<string> DescribeUnservedSlots(LogFacts facts, EndState state) => state.Absent
         .Where(one => ReplicaCauses.IsPrimary(facts, one.Member)).Select(one => one switch
         {
+            _ when DuplicateIds.FindOriginal(facts, one.Member) is not null => null,
             _ when IsUnreplaced(facts, one) && !ShowsLostShard(facts, one) => DescribeSlots(facts, one.Member),
             { Kind: Absence.Left } when IsYetToBeFlagged(facts, state, one) => $"{facts.NameOf(one.Member)} was a "
                 + "primary when it was shut down, and no known line shows a failover yet. If it still had slots, "
@@ -180,100 +168,6 @@ internal static class LostService
         };
     }
 
-    // Without full coverage, the other nodes serve on, and report nothing.
-    private static LikelyCause WithStart(LogFacts facts, LikelyCause cause, EndState state)
-    {
-        int[] unserved = [.. FindUnservedSlots(facts, state).SelectMany(one => one.Members).Intersect(cause.Members)];
-        var start = $"{Rescue} Then start {facts.NamesOf(unserved)} again.";
-        return cause switch
-        {
-            not { Kind: FaultKind.Shutdown, Period.Until: null } => cause,
-            _ when unserved.Length > 0 => cause with { Advice = $"{start} {cause.Advice}" },
-            { Members: [var member] } when IsOnlyPrevention() && WasReplaced(member)
-                && facts.DataWarnings.TrueForAll(loss => loss.Extent == LossExtent.Writes) =>
-                cause with { Advice = $"Unless it is meant to be gone, copy its files and start it. {cause.Advice}" },
-            _ => cause,
-        };
-
-        bool IsOnlyPrevention() => cause.Advice == facts.Log.Program.Advice.GetValueOrDefault(FaultKind.Shutdown);
-
-        // Until then, a start without its keys would empty its replica.
-        bool WasReplaced(int primary) => !state.MayLackMembers
-            && state.Absent.Any(one => one.Member == primary && StaleReplicas.HasSuccessor(facts, one));
-    }
-
-    // A takeover beside a primary that only hangs or is cut off loses its writes, so it is the last resort.
-    private static List<LikelyCause> WithRepair(LogFacts facts, List<LikelyCause> causes, EndState state)
-    {
-        var ends = causes.FindAll(cause => cause.Period.Until is null && Consistency.IsEnd(cause)
-            && !WasSurvived(facts, cause, state) && !NeedsNoStart(facts, cause, state));
-        if (ends.Count == 0 || !state.MayLackMembers)
-        {
-            return causes;
-        }
-
-        var unheard = ends.FindLast(cause =>
-            cause.Outages.Any(outage => outage is { IsOpen: true, First.Kind: LogEventKind.Unheard }));
-        var hasMajority = unheard is null
-            || facts.Within(unheard.To, facts.End).Any(found => found.Kind == LogEventKind.Available);
-        if (hasMajority && facts.Authors.Except(state.Absent.Select(one => one.Member))
-            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
-            .All(member => LoneRefusals.FindLasting(facts, member) is not null))
-        {
-            return causes; // What only single nodes have lost does not come back with those that are down.
-        }
-
-        var withoutMajority = unheard is null || HasMajorityAgain(facts, unheard) ? null : unheard;
-        var blocking = withoutMajority ?? ends.FindLast(cause => cause.Members.Any(IsUnreplacedPrimary))
-            ?? ends.FindLast(cause => !cause.Members.All(HasPresentPrimary));
-        if (blocking is null)
-        {
-            return causes;
-        }
-
-        var repair = withoutMajority is null ? Restart : Repair;
-        if (facts.Survivors.Count > 0)
-        {
-            repair = $"First save the keys of a replica that is away, as the note says. {repair}";
-        }
-
-        var isEnded = blocking.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown;
-        var advice = isEnded ? $"{repair} {blocking.Advice}" : $"{blocking.Advice} {repair}";
-        var advised = blocking with { Advice = advice };
-        return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
-
-        bool HasPresentPrimary(int member) => StaleReplicas.FindPrimary(facts, member, facts.End) is { } primary
-            && facts.Log.Members[primary].HasLog && state.Absent.All(one => one.Member != primary);
-
-        bool IsUnreplacedPrimary(int member) => ReplicaCauses.IsPrimary(facts, member)
-            && state.Absent.Any(one => one.Member == member && one.Kind == Absence.Down
-                && !StaleReplicas.HasSuccessor(facts, one));
-    }
-
-    // The cluster has served with these members flagged, so their start does not end another outage.
-    private static bool WasSurvived(LogFacts facts, LikelyCause end, EndState state)
-    {
-        var verdicts = end.Outages.Where(outage => outage.IsOpen).ToList();
-        var refusal = facts.Authors.Except(state.Absent.Select(one => one.Member))
-            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
-            .Min(member => facts.By(member).LastOf(MajorityLosses.IsRefusal)?.At);
-        return verdicts.Count > 0 && verdicts.TrueForAll(outage => outage.First.Kind != LogEventKind.Unheard
-            && (refusal - outage.To > Recoveries.Spreading || HeldFlags.HaveSlotsMoved(facts, outage)));
-    }
-
-    // A primary that was replaced has no slots, and a node under a new id already runs.
-    private static bool NeedsNoStart(LogFacts facts, LikelyCause end, EndState state) =>
-        state.Absent.Where(one => end.Members.Contains(one.Member)).ToList() is [_, ..] absent
-        && absent.TrueForAll(one =>
-            one.Kind is Absence.NotRejoined or Absence.Replaced || StaleReplicas.HasSuccessor(facts, one));
-
-    // Only a majority reaches a verdict.
-    private static bool HasMajorityAgain(LogFacts facts, LikelyCause loss) => facts.Within(loss.From, facts.End)
-        .SkipWhile(found => found is not ({ Kind: LogEventKind.Promoted, IsForced: true }
-            or { Kind: LogEventKind.Available }))
-        .LastOf(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.LostMajority)
-        is { Kind: LogEventKind.DeclaredFailed };
-
     // No check before the shutdown would have shown such a failure.
     private static string? AdviseOnLaterFailure(
         LogFacts facts, List<LikelyCause> causes, LikelyCause cause, bool isLost)
@@ -329,28 +223,28 @@ internal static class LostService
     {
         var them = cause.Members.Count == 1 ? "it" : "them";
         var hasServer = cause.Members.Any(facts.Servers.Contains);
-        var copy = facts.DataWarnings.Exists(loss => loss.At > cause.From) ? "Copy the data folders first. " : "";
+        var copy = facts.DataWarnings.Exists(loss => loss.At > cause.From) ? "Copy the data folders first.\n" : "";
         return cause switch
         {
             { Kind: FaultKind.StoppedProcess, Period.Until: null, Members: [var former] }
                 when isLost && hasServer
                 && (FindRemoval(facts, former) > cause.From || LostQuorum.WasRemovedBefore(facts, former)) =>
-                $"{copy}{WithoutVote} {cause.Advice}",
+                $"{copy}{WithoutVote}\n{cause.Advice}",
             _ when isLost && hasServer && IsLastingEnd(cause) => $"{copy}Start each server that is down, with its "
-                + $"data: writes need a majority of the servers. {cause.Advice}",
+                + $"data: writes need a majority of the servers.\n{cause.Advice}",
             _ when hasServer && IsLastingEnd(cause) => $"{copy}Start each server that is down, with its data, and stop "
                 + "no other meanwhile: writes need a majority of the servers. Replace one only while the others have a "
-                + $"leader. {cause.Advice}",
+                + $"leader.\n{cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var frozen] }
                 when isLost && hasServer && LostQuorum.WasRemovedBefore(facts, frozen) =>
                 "A leader has removed it from the voters, so its return alone does not restore the majority. Bring "
-                + $"back the other servers first. Then wake or start it. {cause.Advice}",
+                + $"back the other servers first. Then wake or start it.\n{cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var ended] }
                 when RaftPort.RefusalsOf(facts, ended).Any(refusal => refusal.At > cause.From)
                 && !FrozenProcesses.IsBehindFirewall(facts, cause, ended) => "Start the server "
-                + $"again, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",
+                + $"again, and stop no other meanwhile: writes need a majority of the servers.\n{cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null } when hasServer => "Let the server continue, or "
-                + $"restart it, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",
+                + $"restart it, and stop no other meanwhile: writes need a majority of the servers.\n{cause.Advice}",
             { Kind: not FaultKind.Shutdown } => cause.Advice,
             { Period.Until: null, Members: [var only] } when isLost && hasServer
                 && (FindRemoval(facts, only) is not null || LostQuorum.WasRemovedBefore(facts, only)) => WithoutVote,
@@ -423,7 +317,7 @@ internal static class LostService
             return advice;
         }
 
-        var own = cause.Kind == FaultKind.Shutdown ? "" : $" {cause.Advice}";
+        var own = cause.Kind == FaultKind.Shutdown ? "" : $"\n{cause.Advice}";
         var isWithout = WasElectedWithout(facts, ends) || LoneLeaders.LeadsSince(facts, cause.Period.From);
         return !isWithout ? null : "A leader was elected although most servers are down. If that was a recovery with "
             + "peers.json, do not start them with their old data: they can elect a second leader. "

@@ -213,6 +213,7 @@ internal static class MajorityLosses
 
         var events = EventIndex.AsArray(log.Events);
         var written = new EventIndex(log, found => found.Author);
+        var refusals = events.Where(found => found.Kind == LogEventKind.Unavailable).TakeLast(MaxStarts);
         var forced = events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }).ToList();
         return
         [
@@ -222,7 +223,14 @@ internal static class MajorityLosses
                where ((refusal.At - turn.At).Duration() <= Moment && IsFirstNews(turn)) || EndsWithFlag(refusal, turn)
                where ListsAsFailed(written.Of(refusal.Author, TimeSpan.MinValue, refusal.At), turn.Subject)
                select refusal,
+            .. refusals.Where(IsForReturn),
         ];
+
+        // So is a replaced primary that returns and gets its slots back, because its successor has given them up.
+        bool IsForReturn(LogEvent refusal) => written.Of(refusal.Author, refusal.At, refusal.At + Moment)
+            .Any(clear => clear.Kind == LogEventKind.Joined && EndsWithFlag(refusal, clear)
+                && written.Of(clear.Subject, refusal.At - Moment, refusal.At)
+                    .Any(found => found.Kind == LogEventKind.Resumed));
 
         bool IsFirstNews(LogEvent turn) => forced.Exists(won => won.Author == turn.Subject && turn == turns
             .FirstOf(other => other.Subject == won.Author && other.At >= won.At));

@@ -69,7 +69,8 @@ internal sealed partial class MemberLinks(
         var written = sources.ToLookup(source => authors[source.Index]);
         var announced = _announced.ToLookup(one => MemberOf(one.Name), one => one.Address);
         var oldIds = written.SelectMany(own => own.OrderBy(log => log.Last).SelectMany(log => log.OwnNames)
-            .Where(LogName.IsNodeId).Reverse().Distinct().Skip(1)).ToHashSet();
+            .Where(LogName.IsNodeId).Reverse().Distinct().Skip(1))
+            .Except(sources.Select(log => log.CopiedId?.Id)).ToHashSet();
         return new ClusterLog
         {
             Members =
@@ -77,6 +78,8 @@ internal sealed partial class MemberLinks(
                 .. members.Select(name => Describe(name, [.. written[name]]) with
                 {
                     Addresses = [.. announced[name].Distinct().Order(StringComparer.Ordinal)],
+                    CopyStart = written[name].Select(log => log.CopiedId).FirstOrDefault(copied => copied is not null)
+                        is { } copy && MemberOf(copy.Id) != name ? (places[MemberOf(copy.Id)], copy.At) : null,
                 }),
                 .. others.Select(name => new LogMember(name) { IsAddress = true }),
             ],
@@ -166,7 +169,8 @@ internal sealed partial class MemberLinks(
         // A node that has moved is named after its latest log, so that the answer does not point to its old files.
         foreach (var log in logs.Where(log => log.OwnNames.Count > 0).OrderByDescending(log => log.Last))
         {
-            authors[log.Index] = FromOwnNames(log, parts[log.Path].Count() == 1 ? LabelOf(log) : null);
+            var label = parts[log.Path].Count() == 1 ? LabelOf(log) : null;
+            authors[log.Index] = log.CopiedId is null ? FromOwnNames(log, label) : NameCopy(log, LabelOf(log));
         }
 
         _inferred.UnionWith(formerIds.Where(former => former.IsInferred).Select(former => MemberOf(former.Id)));
@@ -258,6 +262,16 @@ internal sealed partial class MemberLinks(
         }
 
         return member;
+    }
+
+    private string NameCopy(LogSource log, string label)
+    {
+        foreach (var name in log.OwnNames.Where(name => name != log.CopiedId?.Id))
+        {
+            _aliases.TryAdd(name, label);
+        }
+
+        return label;
     }
 
     // A folder that holds several logs, and all of them, tells nothing about the author of any one.

@@ -114,7 +114,7 @@ internal static class MinorityVerdicts
         }
 
         var doubt = $"Only {facts.NameOf(witness)} misses it in these logs, and may itself be cut off: look at both.";
-        return incident with { Advice = $"{doubt} {incident.Advice}" };
+        return incident with { Advice = $"{doubt}\n{incident.Advice}" };
     }
 
     // A member that runs would have refuted the verdict once that has spread to the other side.

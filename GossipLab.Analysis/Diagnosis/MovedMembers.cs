@@ -60,7 +60,7 @@ internal static class MovedMembers
         return facts.End - last <= MaxSilence || facts.End - cause.To <= MaxSilence ? cause : cause with
         {
             Title = $"{cause.Title} Its log ends at {facts.TimeOf(last)}, so it may have ended since.",
-            Advice = $"First look whether the process of {name} runs, and start it if not. {cause.Advice}",
+            Advice = $"First look whether the process of {name} runs, and start it if not.\n{cause.Advice}",
         };
     }
 

@@ -73,7 +73,7 @@ internal static class NewAddresses
             Title = $"{cause.Title} It may also run without being reached: it had announced a new address or port at "
                 + $"{facts.TimeOf(change.At)}.",
             Advice = "Ask it with PING. If it answers, check its address and its port of the cluster bus in CLUSTER "
-                + $"NODES, and the firewall for them. If not: {cause.Advice}",
+                + $"NODES, and the firewall for them, and skip the rest.\n{cause.Advice}",
         };
     }
 
@@ -91,7 +91,8 @@ internal static class NewAddresses
         {
             Title = $"{cut.Title} The others heard from it at {facts.TimeOf(change.At)}, with a new address, so the "
                 + "cut may be over.",
-            Advice = $"First check that {facts.AddressOf(change)} is its right address. If it is: {cut.Advice}",
+            Advice = AdviceSteps.Under(
+                $"First check that {facts.AddressOf(change)} is its right address. If it is:", cut.Advice),
             Period = cut.Period with { LastSeen = cut.To },
         };
     }

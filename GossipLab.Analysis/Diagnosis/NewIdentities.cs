@@ -12,8 +12,8 @@ internal static class NewIdentities
 
     // Seen with Redis 8.8.0: a replica copies whatever answers at the address of its primary.
     private const string Rescue = "If it was a primary and no replica has taken over, stop it first: its replica would "
-        + "copy it and drop all keys. Copy the data files of that replica, start it if it is down, check INFO keyspace "
-        + "there, and run CLUSTER FAILOVER FORCE there. Do the rest only after that.";
+        + "copy it and drop all keys. Then copy the data files of that replica, start it if it is down, check INFO "
+        + "keyspace there, and run CLUSTER FAILOVER FORCE there. Do the rest only after that.";
 
     private const string RescueWithKeys = "If it was a primary and no replica has taken over, copy the data files of "
         + "both: it has loaded keys. Then stop it, check INFO keyspace on its replica, and run CLUSTER FAILOVER FORCE "
@@ -202,7 +202,7 @@ internal static class NewIdentities
         return incident with
         {
             Title = $"{incident.Title} {facts.NamesOf(added)} {what} later, perhaps as a replacement.",
-            Advice = $"If CLUSTER NODES lists no failed node, this is over. {incident.Advice}",
+            Advice = $"If CLUSTER NODES lists no failed node, this is over.\n{incident.Advice}",
             Period = incident.Period with { LastSeen = incident.To },
         };
     }
@@ -249,7 +249,7 @@ internal static class NewIdentities
         {
             Title = $"{cause.Title} {facts.NamesOf(members)} came back under a new id, and no known line shows that it "
                 + "joined the cluster again.",
-            Advice = cause.Kind == FaultKind.Shutdown ? advice : $"{advice} {cause.Advice}",
+            Advice = cause.Kind == FaultKind.Shutdown ? advice : $"{advice}\n{cause.Advice}",
             Period = cause.Period with { Until = null, LastSeen = null, IsFlagHeld = false },
             Returned = [.. cause.Members.Except(members)],
             For = [.. cause.For, facts.Cite("It found no saved state of the cluster.", outside.Contains)],
@@ -295,7 +295,7 @@ internal static class NewIdentities
         {
             Title = $"{cause.Title} {facts.NamesOf(members)} has joined under a new id, but its old id can still have "
                 + "the slots.",
-            Advice = $"{rescue} Then remove the old id with CLUSTER FORGET on every node.",
+            Advice = $"{rescue}\nThen remove the old id with CLUSTER FORGET on every node.",
             Period = cause.Period with { Until = null, LastSeen = null, IsFlagHeld = false },
             Returned = [.. cause.Members.Except(members)],
             For = [.. cause.For, facts.Cite("It found no saved state of the cluster.", owners.Contains)],
@@ -307,11 +307,11 @@ internal static class NewIdentities
         {
             [] => Advice,
             var owners when owners.TrueForAll(start => WipedShards.IsWiped(facts, start.Author)) =>
-                $"{AfterWipe} {Advice}",
-            var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy} {Advice}",
+                $"{AfterWipe}\n{Advice}",
+            var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy}\n{Advice}",
             var owners when owners.TrueForAll(start => FindWithKeys(facts).Contains(start.Author)) =>
-                $"{RescueWithKeys} {Advice}",
-            _ => $"{Rescue} {Advice}",
+                $"{RescueWithKeys}\n{Advice}",
+            _ => $"{Rescue}\n{Advice}",
         };
 
     private static bool WasCopied(LogFacts facts, LogEvent start) =>
@@ -367,10 +367,15 @@ internal static class NewIdentities
         || facts.By(start.Author).TakeWhile(found => found != start).Any(found =>
             found.Kind is not (LogEventKind.Started or LogEventKind.Identified or LogEventKind.Stopped));
 
-    // A log without a first start is that of a node which had been set up before.
+    // A log without a first start is that of a node which had been set up before. But a tail that begins later can
+    // have lost it, while the log of a quiet node still has the creation of the cluster.
     private static bool HasOlderCluster(LogFacts facts, LogEvent start) => facts.Authors.Any(other =>
         other != start.Author && (facts.By(other, TimeSpan.MinValue, start.At).Any(IsOfMember)
-            || !facts.By(other).Any(found => found.Kind == LogEventKind.Identified)));
+            || (!facts.By(other).Any(found => found.Kind == LogEventKind.Identified)
+                && !(facts.Log.Members[other].First > start.At && HasRestartedAsMember(facts, start)))));
+
+    private static bool HasRestartedAsMember(LogFacts facts, LogEvent start) =>
+        FindJoin(facts, start) is { } join && facts.Next(start.Author, LogEventKind.Resumed, join) is not null;
 
     // A replica can copy a node that is outside, so the lines of a primary show nothing.
     private static bool IsOfMember(LogEvent found) => found is { IsInferred: false, Kind: LogEventKind.Available

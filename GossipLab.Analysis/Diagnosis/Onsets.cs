@@ -80,6 +80,7 @@ internal static class Onsets
         {
             { Kind: FaultKind.Unknown, Period.Basis: TimeBasis.Open } => TimeBasis.Open,
             _ when IsStatedAt(facts, cause, from) => TimeBasis.Exact,
+            _ when RefusingPrimaries.IsFlaggedLate(facts, cause) => TimeBasis.Missed,
             _ when IsClosedAt(facts, cause, from) || EndsTotalOutage(facts, cause, from) => TimeBasis.Latest,
             _ when MayFollowOtherFault(facts, cause, from) => TimeBasis.Missed,
             _ => BoundOf(facts, cause.Members, from),

@@ -24,12 +24,10 @@ internal static class OrphanedClients
             yield break;
         }
 
+        // A client without a server writes only about every 30 s.
         int[] clients =
-        [
-            .. leaves.Select(leave => leave.Author)
-                .Where(client => facts.Log.Members[client].Last > back.At + Settling),
-        ];
-        if (clients.Length == 0)
+            [.. leaves.Select(leave => leave.Author).Where(client => facts.Log.Members[client].Last > back.At)];
+        if (!clients.Any(client => facts.Log.Members[client].Last > back.At + Settling))
         {
             yield break;
         }
@@ -52,7 +50,8 @@ internal static class OrphanedClients
     // Each leave removes a voter, so the last leader can be the only one.
     private static string AdviseOnLastLeader(LogFacts facts) => facts.Vacancies is [.., { Election: null } vacancy]
         && OwnLines.FindFinalShutdown(facts, vacancy.Leader) is not null
-            ? $"First start {facts.NameOf(vacancy.Leader)}: it led last, and servers that left before it have no vote. "
+            ? $"First start {facts.NameOf(vacancy.Leader)}: it led last, and servers that left before it have no "
+                + "vote.\n"
             : "";
 
     // Returns null unless the process has seen every server leave, and none since.

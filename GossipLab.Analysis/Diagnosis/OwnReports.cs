@@ -67,7 +67,7 @@ internal static class OwnReports
         return cause with
         {
             Title = $"{cause.Title} The log of {names} has a panic.",
-            Advice = $"Read the panic first: what it names can end the next process too. {cause.Advice}",
+            Advice = $"Read the panic first: what it names can end the next process too.\n{cause.Advice}",
             For = [new LogEvidence("It reports a panic itself.", facts.LinesOf(panics)), .. cause.For],
         };
     }

@@ -134,7 +134,7 @@ internal static class PartialPartitions
             && found.At > cut.From && !cut.Problems.Any(one => IsProbe(one) && one.Author == found.Author));
         if (start is not { Author: var member })
         {
-            return facts.End - until > Aftermath / 2 ? cut : cut with { Advice = $"{cut.Advice} {TooSoon}" };
+            return facts.End - until > Aftermath / 2 ? cut : cut with { Advice = $"{cut.Advice}\n{TooSoon}" };
         }
 
         return cut with

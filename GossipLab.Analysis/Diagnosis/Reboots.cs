@@ -35,7 +35,7 @@ internal static class Reboots
         var title = $"The machine of {names} went down without a shutdown, and was booted again.";
         return booted.Count == starts.Count && cause.Members.Count == 1 && cause.Advice == StoppedProcesses.Advice
             ? cause with { Title = title, Advice = Advice, Against = [] }
-            : cause with { Title = $"{cause.Title} {title}", Advice = $"{Advice} {cause.Advice}" };
+            : cause with { Title = $"{cause.Title} {title}", Advice = $"{Advice}\n{cause.Advice}" };
     }
 
     private static bool FollowsReset(LogFacts facts, LogEvent start)

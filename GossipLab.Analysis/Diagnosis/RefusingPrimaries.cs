@@ -131,6 +131,21 @@ internal static class RefusingPrimaries
             + "perhaps by a hang or a cut.";
     }
 
+    /// <summary>Returns whether that holds for a lasting end, so that its member can have run on for a while.</summary>
+    public static bool IsFlaggedLate(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.StoppedProcess, Period.Until: null, Members: [var member] }
+            || facts.Log.Program.ReportsProbes || facts.By(member).LastOrDefault().IsCrash
+            || cause.Outages.LastOrDefault(one => one.Member == member && one.IsOpen) is not { } outage)
+        {
+            return false;
+        }
+
+        var lost = new LostConnections(facts);
+        var end = new ProcessEnd(member, outage.From, outage.To) { Outage = outage, EndedAt = lost.FindEndOf(outage) };
+        return DescribeLateFlag(facts, end, lost) is not null;
+    }
+
     /// <summary>Returns an incident for each primary that is missed without a verdict, and still refuses.</summary>
     public static List<LikelyCause> FindStopped(LogFacts facts, List<LikelyCause> causes)
     {

@@ -77,8 +77,8 @@ internal static class RenamedAgents
             + "the removal of the old name takes its vote too if both have the same node id.";
         return incident with
         {
-            Advice = $"If {name} now runs as {newName}, do not start it a second time.{vote} If these are two agents: "
-                + incident.Advice,
+            Advice = AdviceSteps.Join($"If {name} now runs as {newName}, do not start it a second time.{vote}",
+                AdviceSteps.Under("If these are two agents:", incident.Advice)),
         };
     }
 

@@ -170,7 +170,7 @@ internal static class ReplicaCauses
         { Kind: not FaultKind.FailoverBlocked } or { Problems: not [{ Kind: LogEventKind.ElectionLost }, ..] } => null,
         _ when FailedHandovers.IsOfEarlierFailover(facts, cause.Problems[^1]) =>
             "A replica tries again by itself four times cluster-node-timeout after its last attempt.",
-        { Period.Until: null } => $"{AdviseOnVotes(facts, cause.Problems[^1].Author)} {usual}",
+        { Period.Until: null } => $"{AdviseOnVotes(facts, cause.Problems[^1].Author)}\n{usual}",
         _ when FailedHandovers.HadPrimaryAgain(facts, cause.Problems[^1]) =>
             "Its primary was back by then, so no failover was needed. Do not force one.",
         _ => $"That is over, so force no failover now. {VoteAdvice}",

@@ -56,8 +56,9 @@ internal static class Reservations
         {
             IncidentStatus.Over when incident.Title.EndsWith(MayRemain, StringComparison.Ordinal) => incident,
             IncidentStatus.Over when isRepair || isExclusion =>
-                incident with { Advice = $"If it recurs: {incident.Advice}" },
-            IncidentStatus.Unknown when isRepair => incident with { Advice = $"If it lasts: {incident.Advice}" },
+                incident with { Advice = AdviceSteps.Under("If it recurs:", incident.Advice) },
+            IncidentStatus.Unknown when isRepair =>
+                incident with { Advice = AdviceSteps.Under("If it lasts:", incident.Advice) },
             _ => incident,
         };
     }

@@ -56,6 +56,10 @@ internal static class ShardMembers
             ? DescribeAbsent(facts, causes, absent, refused) : DescribePresent(facts, state, member, refused);
     }
 
+    /// <summary>Returns the primary that a node follows in its last line; null if none is known.</summary>
+    public static int? FindPrimaryAtEnd(LogFacts facts, int member) =>
+        PlaceOf(facts, member) is { IsReplica: true } place ? place.Primary : null;
+
     // Every process starts as a primary, and reads its role only then. With a new id, a node has lost its old role.
     private static Place PlaceOf(LogFacts facts, int member)
     {
@@ -102,7 +106,8 @@ internal static class ShardMembers
                 $"primary, replaced by {facts.NameOf(successor.Key)} at {facts.TimeOf(at)}",
             _ when FindUntiedTakeover(facts, places, member) is { } at =>
                 $"primary, perhaps replaced at {facts.TimeOf(at)}",
-            { Takeover: null } when facts.Log.Members[member].IsRenamed => "primary with a new id",
+            { Takeover: null } when facts.Log.Members[member].IsRenamed
+                && DuplicateIds.FindOriginal(facts, member) is null => "primary with a new id",
             { Takeover: { } at } => $"primary since {facts.TimeOf(at)}",
             _ => "primary",
         };
@@ -133,11 +138,14 @@ internal static class ShardMembers
             Absence.Unreached => "not reached",
             Absence.Left when FailedHandovers.IsAwaitingReplicas(facts, absent.Member) => "shutting down",
             Absence.Left => "shut down",
-            Absence.Replaced => "has a new id",
+            Absence.Replaced => DescribeCopy(facts, absent.Member) ?? "has a new id",
             Absence.Reset => "was reset",
             Absence.NotRejoined => "may not have rejoined",
             _ => Unknown,
         };
+
+    private static string? DescribeCopy(LogFacts facts, int member) =>
+        DuplicateIds.FindOriginal(facts, member) is { } original ? $"has the id of {facts.NameOf(original)}" : null;
 
     // A log without an id can be that of a node that is missed under its id.
     private static string DescribePresent(LogFacts facts, EndState state, int member, HashSet<int> refused)
@@ -149,9 +157,11 @@ internal static class ShardMembers
         {
             _ when LastEvidence.FindEnded(facts, state.Absent).Contains(member) => MayBeDown,
             _ when mayBeMissed || refused.Contains(member) => Unknown,
+            _ when DescribeCopy(facts, member) is { } copy => copy,
             _ when state.Refusing.Contains(member) => "refused commands",
             _ when ReplicationPeers.AwaitsCopy(facts, member) => "waits for a copy",
             _ when ReplicaCauses.FindLastingLoss(facts, member) is not null => "lost its primary",
+            _ when UnconfirmedStarts.Find(facts, member) is not null => "not known to serve",
             _ when state.MayLackMembers || facts.OutagesOf(member).Any(outage => outage.IsOpen) => Unknown,
 
             // Tails can all begin after the verdict on a node that has ended.

@@ -313,7 +313,8 @@ internal static class SilentMembers
             .Select(found => LateElections.NameOfWinner(facts.Log, found)).ToList();
         var isOld = news.TrueForAll(found => LateElections.NameOfWinner(facts.Log, found) is { } winner
             && reported.Contains(winner) && winner != facts.NameOf(found.Author));
-        return !isOld && latest.At > last + 2 * Settling && news.Count > 1
+        var isOwn = LateElections.NameOfWinner(facts.Log, latest) == facts.NameOf(member);
+        return !isOld && !isOwn && latest.At > last + 2 * Settling && news.Count > 1
             && !WasSeenSince(facts, member, latest.At)
             && news.Exists(found => found.Kind != LogEventKind.LeaderElected || informed.Contains(found.Author))
             && !facts.AllOutages.Any(outage => outage.Member == latest.Author && outage.IsFailed

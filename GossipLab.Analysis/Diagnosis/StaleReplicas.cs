@@ -52,8 +52,8 @@ internal static class StaleReplicas
         var isLossless = ReplicaCauses.IsHandover(facts, incident);
         return !isReplaced || isLossless || DataLosses.IsWarnedOf(facts, incident.From) ? incident : incident with
         {
-            Advice = $"{incident.Advice} If its last writes matter, copy its files before it runs again: it then "
-                + "drops those that its successor did not get.",
+            Advice = AdviceSteps.Join("If its last writes matter, copy its files before it runs again: it then drops "
+                + "those that its successor did not get.", incident.Advice),
         };
     }
 
@@ -222,7 +222,7 @@ internal static class StaleReplicas
     }
 
     private static DataWarning? DescribeLoss(LogFacts facts, LogEvent won) =>
-        ReplacedPrimaries.FindRival(facts, won) is null && FailedHandovers.FindLastLoss(facts, won) is { } loss
+        ReplacedPrimaries.FindRival(facts, won) is null && FailedHandovers.FindLastingLoss(facts, won) is { } loss
         && ReplacedPrimaries.FindWrites(facts, loss.Author, won) is not null
             ? Warn(facts, won, $"{facts.NameOf(loss.Author)} had run without it from {facts.TimeOf(loss.At)} on")
             : null;

@@ -286,6 +286,7 @@ internal static class StateRemarks
             FailedStores.DescribeLasting(facts, causes), TlsFailures.DescribeLasting(facts, causes),
             LeaderVacancy.DescribeStepDown(facts), TakeoverSplits.DescribeLasting(facts, causes),
             UnfinishedLeaves.DescribeLasting(facts), EmptyServers.DescribeLasting(causes, state),
+            DuplicateIds.DescribeLasting(facts, causes, state),
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
         foreach (var sentence in incidents.Prepend(DescribeRefusedReturn(facts, causes, state))
@@ -294,7 +295,8 @@ internal static class StateRemarks
             .Append(StalledFollowers.Describe(facts, state))
             .Append(LostService.DescribeSmallerQuorum(facts, state))
             .Append(RaftServers.DescribeOutsiders(facts, state)).OfType<string>()
-            .Concat(Resets.DescribeIdle(facts, state)).Concat(Recoveries.DescribeUncleared(facts, state)))
+            .Concat(Resets.DescribeIdle(facts, state)).Concat(Recoveries.DescribeUncleared(facts, state))
+            .Concat(UnconfirmedStarts.Describe(facts, state)))
         {
             yield return sentence;
         }

@@ -74,7 +74,7 @@ internal static class StoppedProcesses
     public static LikelyCause WithFirewall(LikelyCause cause) => !RestsOnRefusals(cause) ? cause : cause with
     {
         Title = $"{cause.Title} A firewall that rejects connections looks the same.",
-        Advice = $"Look whether the process runs. If it does, check the firewall, and add its log. {cause.Advice}",
+        Advice = $"Look whether the process runs. If it does, check the firewall, and add its log.\n{cause.Advice}",
     };
 
     /// <summary>Returns whether a member was missed long before its start, and only by failed members.</summary>

@@ -33,7 +33,7 @@ internal static class TlsFailures
             ? cause with
             {
                 Title = $"{cause.Title} The reason can be TLS, and not the network: replications failed because of it.",
-                Advice = $"Compare the certificates and their authorities first, and pause a rollout. {cause.Advice}",
+                Advice = $"Compare the certificates and their authorities first, and pause a rollout.\n{cause.Advice}",
             }
             : cause;
 

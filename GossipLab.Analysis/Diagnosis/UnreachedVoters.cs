@@ -52,7 +52,7 @@ internal static class UnreachedVoters
             .Where(found => found.Address < 0 || !facts.MembersAtHostOf(found).Intersect(clients).Any())
             .Where(found => !blocks.Exists(block => found.At <= block.To && block.Members.Any(found.Concerns)))
             .TakeLast(MaxAttempts).Where(found => !causes.Exists(cause => PartialPartitions.Explains(cause, found)
-                || BeganInFaultOfAuthor(cause, found)));
+                || BeganInFaultOfAuthor(cause, found) || IsToOldAddress(facts, cause, found)));
         foreach (var same in attempts.GroupBy(found => found.Subject).TakeLast(MaxVoters))
         {
             var voter = MemberOf(facts, same.Last());
@@ -78,6 +78,12 @@ internal static class UnreachedVoters
         var isApart = last >= 0 && attempts[last + 1].At - attempts[last].At > 2 * MaxPause;
         return isApart ? attempts[(last + 1)..] : attempts;
     }
+
+    // A leader dials the old address of a server until the gossip has accepted the new one. Another can have it now.
+    private static bool IsToOldAddress(LogFacts facts, LikelyCause cause, LogEvent attempt) =>
+        cause is { Kind: FaultKind.NameConflict, Members: [var member] } && attempt.Address >= 0
+        && facts.MemberMoves.GetValueOrDefault(member)?.OldHost == LogAddress.Host(facts.AddressOf(attempt))
+        && attempt.At >= cause.Period.From - MaxDial && !(attempt.At > cause.Period.Until + MaxDial);
 
     // A connection that began just before the repair still times out.
     private static bool BeganInFaultOfAuthor(LikelyCause cause, LogEvent attempt) =>

@@ -269,7 +269,7 @@ internal static class RedisLog
             + "check master_link_status on each replica.",
         [FaultKind.FailoverBlocked] = "Bring the primary back if it is still down and has its data: an empty one makes "
             + "the replica drop its keys. If it runs behind a cut, repair that: it can have the only copy of the last "
-            + "writes. Otherwise run CLUSTER FAILOVER FORCE on the replica if INFO keyspace shows the keys. An empty "
+            + "writes.\nOtherwise run CLUSTER FAILOVER FORCE on the replica if INFO keyspace shows the keys. An empty "
             + "one is the last resort. That needs the votes of a majority of the primaries: if it cannot get them, use "
             + "TAKEOVER. What it has not replicated is lost.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "

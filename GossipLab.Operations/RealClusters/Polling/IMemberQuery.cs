@@ -137,6 +137,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>Whether it is a replica without a link to its primary.</summary>
     public bool IsLinkDown { get; init; }
 
+    /// <summary>Whether it is loading its data, and serves no requests until that is done.</summary>
+    public bool IsLoading { get; init; }
+
     /// <summary>Creates an answer for a question that failed.</summary>
     public static PollAnswer Failed(ReachProblem problem) => new(null, [], problem);
 

@@ -91,6 +91,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 ? [.. all.Where(member => IsStale(member, tallies)).Select(member => members[member].Name)]
                 : [],
             Unlinked = NamesOf(answer => answer.IsLinkDown),
+            Loading = NamesOf(answer => answer.IsLoading),
             ReplicasWithoutFailover = NamesOf(answer => answer.NeverTakesOver),
             Unprotected = NamesOf(answer => answer.LacksReplica),
             Idle = NamesOf(answer => answer.IsIdle),

@@ -209,11 +209,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             ? "Every slot has a primary that answers." : null,
         Sentence("Primaries without a working replica:",
             WithAddresses(facts.AreAllSlotsServed ? facts.Unprotected : [])),
+        Sentence("Still loading their data, which a restart would begin again:", WithAddresses(facts.Loading)),
         RivalNote(members, facts) ?? RescueNote(members, facts),
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
         DataLossNote(facts),
         facts.Doubt,
-        CutOffNote(members) ?? SidesNote(facts),
+        CutOffNote(members, facts) ?? SidesNote(facts),
         missing + facts.Failed.Count > 0 || members.Any(one => one.HasFailed) ? ShortageNote(facts) : null,
         .. WorstFirst(facts.Leaders).Select(finding => finding.Note).Where(note => note.Length > 0).Take(MaxNames),
         MissingNote(facts, missing),
@@ -350,6 +351,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         _ when !members.Any(member => member is { Answers: true, HasFailed: true }) => null,
         { HasRivalPrimaries: true } => "Some slots have two primaries that both take writes (split brain). One of each "
             + "pair drops its keys when they meet: save and copy the data of both before you repair the network.",
+        { HasReplacedPrimary: true } when FindLoneLoader(members, facts) is { } loader => "A replica has taken over "
+            + $"from {loader.Name}, which will then drop its keys. If its files can have writes that the new primary "
+            + "lacks, copy them now.",
         { HasReplacedPrimary: true } => "A replica has taken over from a primary that still runs, so both claim the "
             + "same slots. The old one drops its keys when they meet: save and copy its data before you repair the "
             + "network.",
@@ -363,8 +367,17 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static string? SidesNote(ClusterFacts facts) => facts.Sides.Count is 0 or > MaxNames ? null
         : $"The members form {facts.Sides.Count} separate sides: {string.Join("; ", facts.Sides.Select(Join))}.";
 
-    private static string? CutOffNote(IReadOnlyList<MemberReading> members)
+    // Redis 8.8.0 answers its clients while it loads, but not the pings of the cluster.
+    private static MemberReading? FindLoneLoader(IReadOnlyList<MemberReading> members, ClusterFacts facts) =>
+        LoneMembers.Find(members) is { } only && facts.Loading.Contains(only.Name) ? only : null;
+
+    private static string? CutOffNote(IReadOnlyList<MemberReading> members, ClusterFacts facts)
     {
+        if (FindLoneLoader(members, facts) is { } loader)
+        {
+            return $"The others can miss {loader.Name} until it has loaded: let it finish.";
+        }
+
         if (LoneMembers.FindUnnoticed(members) is { } stray)
         {
             var step = LoneMembers.FindZoneOfOthers(members, stray) is { } usual

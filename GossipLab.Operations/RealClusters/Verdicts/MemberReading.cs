@@ -129,6 +129,9 @@ public sealed record ClusterFacts
     /// <summary>Whether two members that answer claim the same slots, also if one of them refuses requests.</summary>
     public bool HasReplacedPrimary { get; init; }
 
+    /// <summary>The names of the members that are loading their data. Others can take them for failed.</summary>
+    public IReadOnlyList<string> Loading { get; init; } = [];
+
     /// <summary>The groups that answer, and believe only their own members alive; empty without such.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Sides { get; init; } = [];
 

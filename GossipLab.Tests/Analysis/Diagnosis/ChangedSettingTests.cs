@@ -16,7 +16,7 @@ public sealed class ChangedSettingTests
 
     [Fact]
     public void A_node_that_is_cut_off_at_that_time_is_sent_to_its_certificate_before_the_network() =>
-        Assert.Contains("says. Compare the certificates", Of(NewAuthority).OngoingFirst[0].Advice);
+        Assert.Contains("says.\nCompare the certificates", Of(NewAuthority).OngoingFirst[0].Advice);
 
     [Fact]
     public void One_node_that_clears_a_flag_does_not_point_to_the_link_of_another() =>
@@ -30,7 +30,7 @@ public sealed class ChangedSettingTests
 
     [Fact]
     public void A_copy_of_a_running_node_is_no_restart_of_it() => Assert.StartsWith(
-        "The nodes at 10.9.0.14:6379 and 10.9.0.17:6379 have the same id",
+        "redis7 started with the id of redis4, which was running",
         Assert.Single(Of("redis-copy-of-a-running-replica").Incidents).Title);
 
     [Fact]

@@ -103,7 +103,7 @@ public sealed class HiddenEffectTests
         Of("consul-tails-with-only-failed-elections").Summary);
 
     [Theory]
-    [InlineData("s2 was shut down", "Correct the configuration with which s2 cannot start. Even if you planned")]
+    [InlineData("s2 was shut down", "Correct the configuration with which s2 cannot start.\nEven if you planned")]
     [InlineData("c1 was shut down", "If you planned it, that explains this.")]
     public void Only_the_shutdown_of_a_server_endangers_the_quorum(string title, string advice) => Assert.StartsWith(
         advice, Of("consul-leave-wrong-key-and-wrong-configuration").Causes

@@ -18,7 +18,7 @@ public sealed class IncompleteRepairTests
         Assert.Contains("was dropped when it became a replica", Assert.Single(Of(Recording).Causes).Title);
     }
 
-    // The logs of n4 and n5 count for one node, which seems to copy an empty primary twice.
+    // Read as one node, n4 and n5 would seem to copy an empty primary twice.
     [Fact]
     public void The_first_copies_of_two_nodes_with_one_id_are_no_loss() =>
         Assert.Empty(Of("redis-replica-starts-with-the-id-of-another").DataWarnings);

@@ -50,9 +50,9 @@ public sealed class MisleadingShardLogTests
     {
         var diagnosis = Of("redis-clone-of-a-primary-is-shut-down");
 
-        Assert.Empty(diagnosis.State!.Absent);
+        Assert.Equal(
+            "At the end of the logs, 22:07:26, n7 has left or was shut down (since 22:07:26).", diagnosis.State?.Text);
         Assert.Empty(diagnosis.DataWarnings);
-        Assert.Contains(diagnosis.Notes, note => note.EndsWith("One was shut down at 22:07:26."));
     }
 
     // The others have a timeout of 3 s.

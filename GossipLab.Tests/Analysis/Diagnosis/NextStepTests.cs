@@ -59,7 +59,7 @@ public sealed class NextStepTests
 
     [Fact]
     public void A_shutdown_has_not_cost_the_majority_while_a_leader_stays() => Assert.StartsWith(
-        "Correct the configuration with which s4 cannot start. Even if you planned the shutdown, a server is missing.",
+        "Correct the configuration with which s4 cannot start.\nEven if you planned the shutdown, a server is missing.",
         Of("consul-shutdown-beside-a-missing-route").Causes.Single(one => one.Kind == FaultKind.Shutdown).Advice);
 
     [Fact]

@@ -23,9 +23,9 @@ public sealed class RestartedNodeTests
         cause => cause.Title.StartsWith("n5 was started without cluster mode", StringComparison.Ordinal));
 
     [Fact]
-    public void Of_two_nodes_with_one_id_the_later_address_is_named() => Assert.Contains(
+    public void Of_two_nodes_with_one_id_the_later_one_is_to_be_stopped() => Assert.Contains(
         Of("redis-copy-of-a-running-replica").Causes,
-        cause => cause.Title.Contains("The one at 10.9.0.17:6379 appeared later", StringComparison.Ordinal));
+        cause => cause.Advice.Contains("Then stop redis7,", StringComparison.Ordinal));
 
     [Fact]
     public void A_primary_that_returns_at_a_new_address_is_told_and_keeps_its_replica()

@@ -100,6 +100,7 @@ internal sealed class RedisNodeList(string address)
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsServing = Fact("cluster_state") is "ok",
             IsLinkDown = IsLinkDown(self),
+            IsLoading = Number("loading") > 0,
             Doubt = writeDoubt ?? DescribeUnanswered(self, unanswered) ?? DescribeRedirects(nodes, self)
                 ?? DescribeLoopback(nodes, self) ?? DescribeMove(self) ?? DescribeLostReplica(nodes, self)
                 ?? DescribeLag(self) ?? DescribeLostAddress(nodes, self),

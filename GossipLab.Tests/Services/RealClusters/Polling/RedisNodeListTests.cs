@@ -42,6 +42,36 @@ public sealed class RedisNodeListTests
         Assert.Equal((isTakeover, false), (facts.HasReplacedPrimary, facts.HasRivalPrimaries));
     }
 
+    // Seen with Redis 8.8.0: the first node loads for longer than the timeout, and the second has taken over.
+    [Fact]
+    public void A_primary_that_is_flagged_while_it_loads_is_not_called_cut_off()
+    {
+        string[] slots = ["0-8000", "0-8000", "8001-16383"];
+        var cluster = new PolledCluster();
+        for (var self = 0; self < 3; self++)
+        {
+            var lines = slots.Select((own, node) => $"{new string((char)('a' + node), 40)} 10.0.0.{node}:6379@16379 "
+                + (node, self) switch
+                {
+                    _ when node == self => $"myself,master - 0 0 1 connected {own}",
+                    (0, _) => "master,fail - 0 0 1 disconnected",
+                    (1, 0) => $"slave {new string('a', 40)} 0 0 1 connected",
+                    _ => $"master - 0 0 1 connected {own}",
+                });
+            var facts = self == 0 ? "cluster_state:fail\nloading:1" : "cluster_state:ok\nloading:0";
+            var answer = new RedisNodeList($"10.0.0.{self}:6379") { Facts = facts }.Read(string.Join('\n', lines));
+            cluster.Add(answer.Members);
+            cluster.OnAnswered(self, answer, Instant.Zero);
+        }
+
+        var (members, clusterFacts) = new MemberAssessor(cluster).Read(Instant.Zero);
+        var text = ClusterVerdict.Of(members, clusterFacts).Text;
+
+        Assert.Contains("The others can miss aaaaaaaa until it has loaded: let it finish.", text);
+        Assert.DoesNotContain("network", text);
+        Assert.DoesNotContain("cut off", text);
+    }
+
     // A primary that ends just after a failover has no slots, and is flagged only after the timeout.
     [Theory]
     [InlineData("connected", true)]

@@ -1,0 +1,145 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Gives the steps that bring back a shard whose primary is down, without a loss of its keys.</summary>
+internal static class ShardRepairs
+{
+    /// <summary>How to serve again without a majority of the primaries, as running text.</summary>
+    public static readonly string Repair = AdviceSteps.AsSentences($"{NoMajority} {Rescue}\n{RestoreMajority}");
+
+    private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
+
+    private const string RestoreMajority = "Then wake the primaries that only hang, and start those that have their "
+        + "data.\nFor one that is lost for good, run CLUSTER FAILOVER TAKEOVER on a replica on which INFO keyspace "
+        + "shows the keys.";
+
+    // The keys can be only in the memory of a replica that runs, and of which no line tells.
+    private const string Rescue = "A primary that returns without keys empties its replicas: first run SAVE on those, "
+        + "and copy the data files of the whole shard.";
+
+    private const string Restart = "Then start what is down, first a primary that has its data.\n"
+        + "Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica of it that has the keys "
+        + "(INFO keyspace), if there is one: it can lack the last writes, and the primary then drops them. If most "
+        + "primaries are away, FORCE gets no votes, and only TAKEOVER works.";
+
+    /// <summary>Returns the causes with these steps in the advice of those that keep slots from being served.</summary>
+    public static List<LikelyCause> Advise(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+        WithRepair(facts, causes.ConvertAll(cause => WithStart(facts, cause, state)), state);
+
+    // Without full coverage, the other nodes serve on, and report nothing.
+    private static LikelyCause WithStart(LogFacts facts, LikelyCause cause, EndState state)
+    {
+        int[] unserved =
+            [.. LostService.FindUnservedSlots(facts, state).SelectMany(one => one.Members).Intersect(cause.Members)];
+        var start = $"{Rescue}{NameReplicas(facts, unserved)}\nThen start {facts.NamesOf(unserved)} again.";
+        return cause switch
+        {
+            not { Kind: FaultKind.Shutdown, Period.Until: null } => cause,
+            _ when unserved.Length > 0 => cause with { Advice = $"{start}\n{cause.Advice}" },
+            { Members: [var member] } when IsOnlyPrevention() && WasReplaced(member)
+                && facts.DataWarnings.TrueForAll(loss => loss.Extent == LossExtent.Writes) =>
+                cause with { Advice = $"Unless it is meant to be gone, copy its files and start it.\n{cause.Advice}" },
+            _ => cause,
+        };
+
+        bool IsOnlyPrevention() => cause.Advice == facts.Log.Program.Advice.GetValueOrDefault(FaultKind.Shutdown);
+
+        // Until then, a start without its keys would empty its replica.
+        bool WasReplaced(int primary) => !state.MayLackMembers
+            && state.Absent.Any(one => one.Member == primary && StaleReplicas.HasSuccessor(facts, one));
+    }
+
+    // A takeover beside a primary that only hangs or is cut off loses its writes, so it is the last resort.
+    private static List<LikelyCause> WithRepair(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        var ends = causes.FindAll(cause => cause.Period.Until is null && Consistency.IsEnd(cause)
+            && !WasSurvived(facts, cause, state) && !NeedsNoStart(facts, cause, state));
+        if (ends.Count == 0 || !state.MayLackMembers)
+        {
+            return causes;
+        }
+
+        var unheard = ends.FindLast(cause =>
+            cause.Outages.Any(outage => outage is { IsOpen: true, First.Kind: LogEventKind.Unheard }));
+        var hasMajority = unheard is null
+            || facts.Within(unheard.To, facts.End).Any(found => found.Kind == LogEventKind.Available);
+        if (hasMajority && facts.Authors.Except(state.Absent.Select(one => one.Member))
+            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
+            .All(member => LoneRefusals.FindLasting(facts, member) is not null))
+        {
+            return causes; // What only single nodes have lost does not come back with those that are down.
+        }
+
+        var withoutMajority = unheard is null || HasMajorityAgain(facts, unheard) ? null : unheard;
+        var blocking = withoutMajority ?? ends.FindLast(cause => cause.Members.Any(IsUnreplacedPrimary))
+            ?? ends.FindLast(cause => !cause.Members.All(HasPresentPrimary));
+        if (blocking is null)
+        {
+            return causes;
+        }
+
+        var rescue = Rescue + NameReplicas(facts, [.. ends.SelectMany(end => end.Members).Where(IsUnreplacedPrimary)]);
+        var saving = withoutMajority is null ? $"Nodes refuse commands. {rescue}" : $"{NoMajority} {rescue}";
+        var starting = withoutMajority is null ? Restart : RestoreMajority;
+        if (facts.Survivors.Count > 0)
+        {
+            saving = AdviceSteps.Join("First save the keys of a replica that is away, as the note says.", saving);
+        }
+
+        var advice = blocking switch
+        {
+            // What has ended the process would also end the next one.
+            { Kind: FaultKind.StoppedProcess } when blocking.Members.Any(HasEndedWithError) =>
+                AdviceSteps.Join(saving, blocking.Advice, starting),
+            { Kind: FaultKind.StoppedProcess or FaultKind.Shutdown } =>
+                AdviceSteps.Join(saving, starting, blocking.Advice),
+            _ => AdviceSteps.Join(blocking.Advice, saving, starting),
+        };
+        var advised = blocking with { Advice = advice };
+        return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
+
+        bool HasEndedWithError(int member) =>
+            facts.By(member).LastOrDefault() is { IsLoadFailure: true } or { Kind: LogEventKind.WriteFailed };
+
+        bool HasPresentPrimary(int member) => StaleReplicas.FindPrimary(facts, member, facts.End) is { } primary
+            && facts.Log.Members[primary].HasLog && state.Absent.All(one => one.Member != primary);
+
+        bool IsUnreplacedPrimary(int member) => ReplicaCauses.IsPrimary(facts, member)
+            && state.Absent.Any(one => one.Member == member && one.Kind == Absence.Down
+                && !StaleReplicas.HasSuccessor(facts, one));
+    }
+
+    // Returns a space and a sentence, or nothing if no log names one of these primaries.
+    private static string NameReplicas(LogFacts facts, int[] primaries)
+    {
+        var shards = (
+            from primary in primaries.Distinct().Order()
+            let replicas = facts.Authors.Where(one => ShardMembers.FindPrimaryAtEnd(facts, one) == primary).ToList()
+            where replicas.Count > 0
+            select $"{facts.NamesOf(replicas)} followed {facts.NameOf(primary)}").ToList();
+        return shards.Count == 0 ? "" : $" In their last lines, {LogFacts.List(shards)}.";
+    }
+
+    // The cluster has served with these members flagged, so their start does not end another outage.
+    private static bool WasSurvived(LogFacts facts, LikelyCause end, EndState state)
+    {
+        var verdicts = end.Outages.Where(outage => outage.IsOpen).ToList();
+        var refusal = facts.Authors.Except(state.Absent.Select(one => one.Member))
+            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
+            .Min(member => facts.By(member).LastOf(MajorityLosses.IsRefusal)?.At);
+        return verdicts.Count > 0 && verdicts.TrueForAll(outage => outage.First.Kind != LogEventKind.Unheard
+            && (refusal - outage.To > Recoveries.Spreading || HeldFlags.HaveSlotsMoved(facts, outage)));
+    }
+
+    // A primary that was replaced has no slots, and a node under a new id already runs.
+    private static bool NeedsNoStart(LogFacts facts, LikelyCause end, EndState state) =>
+        state.Absent.Where(one => end.Members.Contains(one.Member)).ToList() is [_, ..] absent
+        && absent.TrueForAll(one =>
+            one.Kind is Absence.NotRejoined or Absence.Replaced || StaleReplicas.HasSuccessor(facts, one));
+
+    // Only a majority reaches a verdict.
+    private static bool HasMajorityAgain(LogFacts facts, LikelyCause loss) => facts.Within(loss.From, facts.End)
+        .SkipWhile(found => found is not ({ Kind: LogEventKind.Promoted, IsForced: true }
+            or { Kind: LogEventKind.Available }))
+        .LastOf(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.LostMajority)
+        is { Kind: LogEventKind.DeclaredFailed };
+}
