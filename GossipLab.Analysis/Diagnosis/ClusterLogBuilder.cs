@@ -286,7 +286,7 @@ internal sealed class ClusterLogBuilder
             KeptFrom = _store.KeptFrom,
             UntimedEvents = _untimed,
         };
-        log = LateStarts.DateBack(log);
+        log = OwnReports.WithCutReports(LateStarts.DateBack(log));
         log = OwnLines.WithoutAbortedShutdowns(OwnLines.WithoutFailedStarts(log));
         log = OwnLines.WithExitsAsStops(log);
         log = KeyMismatches.TieSenders(ReusedAddresses.Resolve(log));

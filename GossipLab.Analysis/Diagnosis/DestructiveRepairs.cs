@@ -12,7 +12,7 @@ internal static class DestructiveRepairs
     // The rules that tell which node has the last copy need lines that logs can lack.
     private const string GeneralCaution = "These logs do not tell which node has the latest keys. A node that returns "
         + "can drop its own, or empty its replica. Before you start one or repair the network, copy the data files of "
-        + "those that are missing, after SAVE where that works.";
+        + "those that are missing. Where SAVE still works, run it afterward, and keep that file too.";
 
     // These words only spare a second warning. An advice that lacks them gets it.
     private static readonly string[] RescuesInAdvice =

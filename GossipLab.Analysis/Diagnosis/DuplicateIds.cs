@@ -134,9 +134,9 @@ internal static class DuplicateIds
                 (_, { } end) => $"Do not start {facts.NameOf(end.Author)} again with that nodes.conf. Move it and its "
                     + "snapshots aside before you add it as a new node.",
                 _ => $"If {other} is a primary, clients can have written to both, and its replicas can have copied "
-                    + $"either: compare INFO keyspace, run SAVE, and copy the files.\nThen stop {name}, and move its "
-                    + "nodes.conf and its snapshots aside before you add it again. Run no CLUSTER FORGET for the id in "
-                    + $"the quoted lines: {other} has it.",
+                    + $"either. Copy the data files of all these, then run SAVE, and keep those files too.\nThen "
+                    + $"stop {name}, and move its nodes.conf and its snapshots aside before you add it again. Run no "
+                    + $"CLUSTER FORGET for the id in the quoted lines: {other} has it.",
             },
             IsStated = true,
             Period = (until ?? renewed?.At) is { } ended

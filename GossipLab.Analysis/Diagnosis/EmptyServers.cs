@@ -8,7 +8,8 @@ internal static class EmptyServers
         "Check that it is a voter again before you stop another server, and keep its data directory across restarts.";
 
     private const string Rescue =
-        "Bring back the servers that still have their data. If they elect no leader, recover with peers.json.";
+        "Start the servers that still have their data, if any is down.\nIf no leader follows, copy all data folders, "
+        + $"and stop a server that has its data. There, {RaftServers.PeersSteps} Writes that it had not got are lost.";
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);

@@ -198,8 +198,7 @@ internal static class FailedStarts
     {
         var rest = facts.Servers.Except(damaged).Order().ToList();
         var steps = rest.Count == 0 ? "Restore a snapshot to a new cluster, unless another server has its data."
-            : $"Copy all data folders.\nThen stop {facts.NameOf(rest[0])}, write raft/peers.json into its data folder, "
-                + "with [{\"id\": \"ID\", \"address\": \"HOST:8300\"}] and the ID from its file node-id, and start it."
+            : $"Copy all data folders.\nThen stop {facts.NameOf(rest[0])}, {RaftServers.PeersSteps}"
                 + "\nOnce it leads, start the others with empty data folders. Writes that it had not got are lost.";
         return $"The data of {facts.NamesOf(damaged)} is damaged: \"{error}\". Too few voters are left for a leader. "
             + steps;

@@ -63,6 +63,7 @@ internal static class LastLines
         var hasRunOn = member.Last - left > Ending && OwnLines.FindFinalShutdown(facts, absent.Member) is null;
         var isOutdated = absent.Kind switch
         {
+            Absence.LeftOrRemoved when MayBeOldLeave(facts, absent) => true,
             Absence.Removed => hasRunOn && !IsWatched(facts, absent.Member, leave.At) && !StaysOut(facts, leave),
             _ when member.HasLog => hasRunOn || FindLateJoin(facts, absent.Member) is not null
                 || FailedStarts.FindBlocked(facts, absent.Member) is not null
@@ -185,4 +186,10 @@ internal static class LastLines
     private static bool EndsEarly(LogFacts facts, int member) => facts.End - LastOf(facts, member) > Moment;
 
     private static TimeSpan LastOf(LogFacts facts, int member) => facts.Log.Members[member].Last ?? facts.End;
+
+    // When groups meet, they pass on the leave of an earlier process. The present one writes on, and reports none.
+    private static bool MayBeOldLeave(LogFacts facts, AbsentMember absent) =>
+        facts.Restarts.LastOf(start => start.Author == absent.Member) is { } restart && restart.At < absent.Since.At
+        && Removals.HasLeftItself(facts, absent.Member, restart.At - Moment)
+        && facts.Log.Members[absent.Member].Last - absent.Since.At > Moment;
 }

@@ -61,10 +61,9 @@ internal static class Leaves
     /// <remarks>One member can take a leave for a failure, and report the removal only after the next start.</remarks>
     public static AbsentMember WithPlannedRestart(LogFacts facts, AbsentMember absent)
     {
-        var hasLeft = absent.Kind == Absence.Removed
-            && facts.Restarts.LastOf(one => one.Author == absent.Member) is { } start
-            && facts.Starts.ShutdownBefore(start) is { } stop
-            && DividedViews.LastingOf(facts, absent.Member).Exists(one => StoppedProcesses.SawLeave(facts, one, stop));
+        var hasLeft = absent.Kind == Absence.Removed && facts.Restarts.Where(one => one.Author == absent.Member)
+            .Select(facts.Starts.ShutdownBefore).OfType<LogEvent>().Any(stop => DividedViews
+                .LastingOf(facts, absent.Member).Exists(one => StoppedProcesses.SawLeave(facts, one, stop)));
 
         // A log that begins with the start does not cover the removal, but shows that its process has met nobody.
         var isAlone = absent.Kind == Absence.Removed

@@ -494,4 +494,7 @@ public enum LogEventKind
 
     /// <summary>The author gets no copy of its primary, and says why: an ACL, or its own disk.</summary>
     CopyFailed,
+
+    /// <summary>The last line of a crash report. It counts only if the log has lost the first.</summary>
+    CrashReportEnded,
 }

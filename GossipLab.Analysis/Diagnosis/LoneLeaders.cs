@@ -239,8 +239,11 @@ internal static class LoneLeaders
     private static bool IsRecovery(LogFacts facts, LogEvent alone) => facts.Log.Side.Of(LogEventKind.PeersRecovered)
         .Any(found => found.Author == alone.Author && (alone.At - found.At).Duration() <= Starting);
 
+    // One that ran through a recovery does not start or join again, but the new leader can have replicated to it.
     private static bool IsAwaySince(LogFacts facts, int server, TimeSpan at) =>
-        !facts.About(server, at, facts.End).Any(found => found.Kind is LogEventKind.Joined or LogEventKind.Started);
+        !facts.About(server, at, facts.End).Any(found => found.Kind is LogEventKind.Joined or LogEventKind.Started)
+        && !facts.Log.RaftConnections.Concat(facts.Log.Side.Of(LogEventKind.VoterAdded))
+            .Any(found => found.At > at && found.Subject == server);
 
     // The only voter has given nobody a vote, so the winner has counted those of an older configuration.
     private static LogEvent? FindOldLeader(LogFacts facts, LogEvent alone)

@@ -3,7 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds the crashes that a node reports itself.</summary>
 internal static class OwnReports
 {
-    private const string CrashAdvice = "Read the report from that line on, and keep it. It has a stack trace, and "
+    private const string CrashAdvice = "Read the whole report around that line, and keep it. It has a stack trace, and "
         + "names the process that sent the signal if there was one.";
 
     public const string DiskAdvice = "Check its data folder before you start it again: free space, permissions, and "
@@ -11,6 +11,28 @@ internal static class OwnReports
 
     // A verdict that was under way can still arrive after the restart.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns the log in which the end of a crash report stands for it, if a log begins within it.</summary>
+    /// <remarks>A report has several hundred lines. After that of a child process, its parent goes on.</remarks>
+    public static ClusterLog WithCutReports(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.Kind == LogEventKind.CrashReportEnded))
+        {
+            return log;
+        }
+
+        var written = new EventIndex(log, found => found.Author);
+        var events = log.Events.Select(one => IsOfCutReport(one) ? one with { Kind = LogEventKind.Crashed } : one);
+        return log with { Events = events.Where(found => found.Kind != LogEventKind.CrashReportEnded).ToArray() };
+
+        bool IsOfCutReport(LogEvent found) => found.Kind == LogEventKind.CrashReportEnded
+            && written.Of(found.Author, TimeSpan.MinValue, TimeSpan.MaxValue).Take(2).ToList() switch
+            {
+                [_] => log.Members[found.Author].Last <= found.At,
+                [var first, { Kind: LogEventKind.Started }] => first == found,
+                _ => false,
+            };
+    }
 
     /// <summary>Returns the first crash report, with the failure and the restart that followed.</summary>
     public static Explanation? Crash(LogFacts facts)

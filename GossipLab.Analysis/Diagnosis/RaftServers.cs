@@ -5,6 +5,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Tells the servers, which elect the leader, from the other members.</summary>
 internal static class RaftServers
 {
+    /// <summary>How to make a server that is stopped the only voter, as the end of a sentence.</summary>
+    public const string PeersSteps = "write raft/peers.json into its data folder, with [{\"id\": \"ID\", \"address\": "
+        + "\"HOST:8300\"}] and the ID from its file node-id, and start it.";
+
     /// <summary>The smallest number of servers that survives a failure.</summary>
     public const int UsualMinimum = 3;
 

@@ -153,7 +153,13 @@ internal static class Removals
         var at = facts.TimeOf(removal.At);
         var lacksLeader = facts.Servers.Contains(removal.Subject) && facts.Vacancies.Exists(vacancy =>
             vacancy.From < removal.At - Waking && !(vacancy.Election?.At <= removal.At + Waking));
-        return lacksLeader ? $"The gossip listed it as left at {at}. That takes no vote away unless there is a leader."
+        var missesLeader = facts.Servers.Contains(removal.Subject) && facts.Servers.Contains(removal.Author)
+            && facts.Log.Elections.LastOf(found => found.Author == removal.Author && found.At <= removal.At + Waking)
+                is { Kind: LogEventKind.LeaderMissing } miss && removal.At - miss.At <= MaxLeave
+            && !facts.Log.Side.Of(LogEventKind.VoterRemoved)
+                .Any(change => (change.At - removal.At).Duration() <= MaxSuspicion);
+        return lacksLeader || missesLeader
+            ? $"The gossip listed it as left at {at}. That takes no vote away unless there is a leader."
             : $"It was removed at {at}, by force-leave or automatically.";
     }
 

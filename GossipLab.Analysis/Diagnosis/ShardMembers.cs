@@ -78,8 +78,13 @@ internal static class ShardMembers
             return new Place(false, StaleReplicas.FindReplaced(facts, won), won.At, won.At);
         }
 
-        // A replica that writes as a primary without a takeover was reset, or has just started.
         var isReplica = last is { } line ? facts.IsOfReplica(line) : null;
+        if (turn is { Kind: LogEventKind.Following } request && request.At > last?.At)
+        {
+            isReplica = true; // The text of a line that repeats a recent one is not kept.
+        }
+
+        // A replica that writes as a primary without a takeover was reset, or has just started.
         if (isReplica == false && turn is not (null or { Kind: LogEventKind.Identified }))
         {
             return new Place(IsReplica: null, Primary: null, Takeover: null, turn.Value.At);

@@ -13,8 +13,9 @@ internal static class ShardRepairs
         + "shows the keys.";
 
     // The keys can be only in the memory of a replica that runs, and of which no line tells.
-    private const string Rescue = "A primary that returns without keys empties its replicas: first run SAVE on those, "
-        + "and copy the data files of the whole shard.";
+    // SAVE on an empty one would overwrite a file that has them.
+    private const string Rescue = "First copy the data files of the whole shard. Then run SAVE on its replicas, and "
+        + "keep that file too: a primary that returns without keys empties them.";
 
     private const string Restart = "Then start what is down, first a primary that has its data.\n"
         + "Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica of it that has the keys "
@@ -78,7 +79,7 @@ internal static class ShardRepairs
         }
 
         var rescue = Rescue + NameReplicas(facts, [.. ends.SelectMany(end => end.Members).Where(IsUnreplacedPrimary)]);
-        var saving = withoutMajority is null ? $"Nodes refuse commands. {rescue}" : $"{NoMajority} {rescue}";
+        var saving = withoutMajority is null ? rescue : $"{NoMajority} {rescue}";
         var starting = withoutMajority is null ? Restart : RestoreMajority;
         if (facts.Survivors.Count > 0)
         {

@@ -115,7 +115,7 @@ internal static class StaleReplicas
 
     private static string DescribeAway(string replica, string primary) =>
         $"{replica}, a replica of {primary}, may lack its last writes. It can take over as soon as it is back, and "
-        + $"{primary} then drops them. First run SAVE on {replica} if it answers, and copy the data files of both. If "
+        + $"{primary} then drops them. First copy the data files of both, then run SAVE on {replica} if it answers. If "
         + $"those of {primary} have the keys, start it, and bring {replica} back only when all other primaries report "
         + $"cluster_state:ok. {primary} itself does so too early, while the others still flag it. If they lack the "
         + $"keys, do not start {primary} until {replica} has taken over. After a restart, a replica does that only "

@@ -127,6 +127,7 @@ internal static class RedisLog
                 Read = ReadCrash,
                 Condition = reason => !reason.Contains(UnreadableState, StringComparison.Ordinal),
             }),
+            OfAuthor(" BUG REPORT END. ", LogEventKind.CrashReportEnded),
             OfAuthor("Fatal: can't update cluster config file", LogEventKind.WriteFailed),
             OfAuthor(" when the AOF fsync policy is 'always'", LogEventKind.WriteFailed),
             OfAuthor("Slow script detected: ", LogEventKind.SlowScript),

@@ -431,8 +431,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         }
 
         return unclear.Select(memory => memory.Name).ToList() is [_, ..] names
-            ? $"{ClusterVerdict.Join(names)} left, or failed and was removed, before watching began. If the cluster "
-                + "is complete as it is, give its number of members to gossiplab watch --expect."
+            ? $"{ClusterVerdict.Join(names)} left, or failed and was removed, before watching began; the list does "
+                + "not tell in which role. If the cluster is complete as it is, give its number of members to "
+                + "gossiplab watch --expect."
             : null;
     }
 

@@ -192,7 +192,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         _ when down > 0 && leader is { Kind: VerdictKind.Down } => leader.Headline,
         { Shortage: { } servers } when down > 0 && 2 * servers.Answering <= servers.Expected
             && leader is { Kind: VerdictKind.Unknown, IsChecked: true } => leader.Headline,
-        { IsOutageUnanimous: false } when down > 0 && 2 * facts.Refusing > Expected => "Most members refuse requests.",
+        { IsOutageUnanimous: false } when (down > 0 || (Disputed.Count > 0 && Silent.Count > 0))
+            && 2 * facts.Refusing > Expected => "Most members refuse requests.",
         { HasOnlyClients: true } when down > 0 => NoServer,
         { RefusesWrites: true, IsOutageUnanimous: false } when down + Disputed.Count > 0 => RefusedWrites,
         _ => null,
@@ -204,6 +205,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private string?[] NotesOf(IReadOnlyList<MemberReading> members, ClusterFacts facts, int missing) =>
     [
         SilenceNote(members),
+        CutOffNote(members, facts),
         LoneViewNote(members) ?? MinorityNote(members, facts),
         facts.AreAllSlotsServed && members.Any(member => member.Condition == MemberCondition.Down)
             ? "Every slot has a primary that answers." : null,
@@ -214,7 +216,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
         DataLossNote(facts),
         facts.Doubt,
-        CutOffNote(members, facts) ?? SidesNote(facts),
+        CutOffNote(members, facts) is null ? SidesNote(facts) : null,
         missing + facts.Failed.Count > 0 || members.Any(one => one.HasFailed) ? ShortageNote(facts) : null,
         .. WorstFirst(facts.Leaders).Select(finding => finding.Note).Where(note => note.Length > 0).Take(MaxNames),
         MissingNote(facts, missing),
@@ -449,7 +451,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
                 _ when facts.LeftServers.Count + facts.FormerServers.Count >= facts.MissingServers =>
                     " The missing one can have failed and been removed, which leaves no name. Unless it was "
                     + $"replaced, one that has left or was removed also counts as missing: {Join(facts.LeftServers)}.",
-                { Left.Count: > 0 } => names,
+                { Left.Count: > 0 } => $" One that was started as a client counts as missing too.{names}",
                 _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
                     + "for it in the logs. One that was started as a client counts as missing too.",
             };

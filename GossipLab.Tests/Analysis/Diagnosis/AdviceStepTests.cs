@@ -14,7 +14,7 @@ public sealed class AdviceStepTests
     {
         var steps = DamagedPrimary.OngoingFirst[0].Steps.ToList();
 
-        string[] words = ["first run SAVE", "redis-check-aof", "Then start what is down", "FAILOVER FORCE"];
+        string[] words = ["run SAVE", "redis-check-aof", "Then start what is down", "FAILOVER FORCE"];
         var places = Array.ConvertAll(words, word => steps.FindIndex(step => step.Contains(word)));
         Assert.DoesNotContain(-1, places);
         Assert.Equal(places.Order().Distinct(), places);

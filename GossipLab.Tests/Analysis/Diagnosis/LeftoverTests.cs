@@ -59,6 +59,25 @@ public sealed class LeftoverTests
     public void Each_client_that_saw_all_servers_leave_is_told_to_join() => Assert.Contains(
         "Tell n4 and n5 to join a server", Assert.Single(Of("consul-all-servers-leave-and-two-return").Causes).Advice);
 
+    // n2 and n3 run empty while n1 is recovered, and get its data. After a loss of power, only n1 is started.
+    [Fact]
+    public void Servers_that_have_got_a_vote_since_a_recovery_are_started_with_their_data() => Assert.All(
+        Of("consul-power-fails-after-a-recovery").Causes,
+        cause => Assert.DoesNotContain("from before the recovery", cause.Advice));
+
+    [Fact]
+    public void A_leave_that_one_member_took_for_a_failure_is_none_after_a_second_restart() =>
+        Assert.Equal(Absence.NotRejoined, Assert.Single(Of("consul-two-restarts-with-a-wrong-key").State!.Absent).Kind);
+
+    [Fact]
+    public void An_old_leave_that_spreads_again_does_not_remove_a_running_server()
+    {
+        var diagnosis = Of("consul-old-leave-spreads-when-groups-meet");
+
+        Assert.Contains(diagnosis.State!.Absent, absent => absent.Kind == Absence.LeftEarlier);
+        Assert.DoesNotContain(diagnosis.Incidents, incident => incident.Title.Contains("by force-leave"));
+    }
+
     [Fact]
     public void The_flag_of_a_node_that_was_reset_does_not_count() =>
         Assert.Empty(Of("redis-successor-is-reset-and-the-primary-returns").State!.Absent);
@@ -89,6 +108,19 @@ public sealed class LeftoverTests
     [Fact]
     public void A_copy_in_an_unknown_format_is_an_incident_from_the_second_attempt_on() =>
         Assert.Contains("unknown format", Assert.Single(Of("valkey-replica-cannot-read-the-copy").Causes).Advice);
+
+    // A report has several hundred lines, so the last 100 lack its start.
+    [Fact]
+    public void The_end_of_a_crash_report_shows_the_crash() =>
+        Assert.StartsWith("n2 crashed at 20:25:01, and was started", Of("valkey-tail-of-a-crash-report").Summary);
+
+    [Fact]
+    public void A_full_buffer_is_over_when_the_replica_has_got_its_copy() => Assert.Equal(
+        IncidentStatus.Over, Assert.Single(Of("redis-dropped-replica-gets-its-copy").Causes).Period.Status);
+
+    [Fact]
+    public void A_primary_that_hands_over_and_restarts_within_seconds_is_a_replica() =>
+        Assert.Contains(Of("valkey-quick-rolling-restart").State!.Roles, node => node.Role == "replica of n4");
 
     [Fact]
     public void A_line_that_repeats_in_a_busy_loop_displaces_no_event()

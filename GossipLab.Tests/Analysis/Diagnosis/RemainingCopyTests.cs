@@ -35,7 +35,7 @@ public sealed class RemainingCopyTests
     {
         var causes = Of("redis-removed-replica-and-two-ended-primaries").Causes;
 
-        Assert.StartsWith("n2 ", Assert.Single(causes, one => one.Advice.StartsWith("Nodes refuse commands")).Title);
+        Assert.StartsWith("n2 ", Assert.Single(causes, one => one.Advice.StartsWith("First copy the data")).Title);
     }
 
     [Fact]

@@ -61,7 +61,7 @@ public sealed class SequelTests
 
     [Fact]
     public void A_replica_behind_a_cut_is_to_save_before_its_files_are_copied() => Assert.Contains(
-        "First run SAVE on n6", Assert.Single(Of("redis-cut-off-replica-has-its-keys-in-memory").Cautions));
+        "then run SAVE on n6", Assert.Single(Of("redis-cut-off-replica-has-its-keys-in-memory").Cautions));
 
     [Fact]
     public void A_server_that_meets_the_others_only_in_the_WAN_pool_is_still_to_join() => Assert.Contains(

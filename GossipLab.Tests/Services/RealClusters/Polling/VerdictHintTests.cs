@@ -1,0 +1,33 @@
+using GossipLab.Operations.RealClusters.Verdicts;
+
+namespace GossipLab.Tests.Services.RealClusters.Polling;
+
+/// <summary>What a verdict must say beside the members that it names.</summary>
+public sealed class VerdictHintTests
+{
+    // Seen with Consul 1.7.3: n1 was restarted without -server, and the client n5 was removed with force-leave.
+    [Fact]
+    public void A_member_that_has_left_is_not_the_only_explanation_of_a_missing_server()
+    {
+        MemberReading[] members = [new("n1", MemberCondition.Healthy), new("n2", MemberCondition.Healthy)];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts { MissingServers = 1, Left = ["n5"] });
+
+        Assert.Contains("One that was started as a client counts as missing too.", verdict.Text);
+    }
+
+    // Of two primaries, one is gone and the other has just woken up. No majority has flagged either.
+    [Fact]
+    public void A_dispute_does_not_hide_that_most_members_refuse_requests()
+    {
+        MemberReading[] members =
+        [
+            new("n1", MemberCondition.Silent), new("n2", MemberCondition.Disputed),
+            .. Enumerable.Range(3, 4).Select(number => new MemberReading($"n{number}", MemberCondition.Healthy)),
+        ];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts { Outage = "n3 cannot serve.", Refusing = 4 });
+
+        Assert.Equal("The members disagree about 1 of 6 members. Most members refuse requests.", verdict.Headline);
+    }
+}
