@@ -174,9 +174,10 @@ internal static class DiagnosisSteps
         causes.AddRange(MovedMembers.FindUnknown(facts, causes));
         causes.AddRange(UnassignedSlots.Find(facts));
         causes.AddRange(FullReplicaBuffers.Find(facts));
-        causes.AddRange(FailedSynchronizations.Find(facts, causes));
+        var loopbacks = LoopbackAddresses.Find(facts).ToList();
+        causes.AddRange(FailedSynchronizations.Find(facts, [.. causes, .. loopbacks]));
         causes.AddRange(BlockedBusPorts.Find(facts, causes));
-        causes.AddRange(LoopbackAddresses.Find(facts));
+        causes.AddRange(loopbacks);
         causes.AddRange(FindLocalFaults(facts));
         causes.AddRange(DeniedAgents.Find(facts));
         causes.AddRange(ShardDowntimes.FindIncidents(facts, causes));
@@ -247,6 +248,7 @@ internal static class DiagnosisSteps
         .. OwnFaults.Describe(facts, state, isLasting: false),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
         .. UnseenPromotions.Describe(facts),
+        .. OpenQuestions.DescribeBesideRemoval(facts, faults),
         .. UnnoticedPrimaries.Describe(facts, state),
         .. RejectedReplicas.Describe(facts),
         .. NewAddresses.DescribeConfirmed(facts),

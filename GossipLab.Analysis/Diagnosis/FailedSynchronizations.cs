@@ -8,8 +8,8 @@ internal static class FailedSynchronizations
 {
     private const int MaxIncidents = 8;
 
-    // A replica that is refused a command tries again at once.
-    private const int ManyAttempts = 100;
+    // A replica that gets an error tries again within a second.
+    private const int MinLastingAttempts = 5;
 
     private const string Advice = "The warnings in the log of the replica have the reason: often maxclients, an ACL "
         + "or a failed save at the primary, the disk of the replica, lost packets or repl-timeout. Until "
@@ -46,7 +46,7 @@ internal static class FailedSynchronizations
 
     private static bool IsLong(LogFacts facts, List<LogEvent> replies) => replies[^1].At - replies[0].At >= MinDuration
         || (replies.Count > 1 && HasMetUnknownFormat(facts, replies))
-        || (replies.Count >= ManyAttempts && replies[^1].At - replies[0].At >= MaxRetry
+        || (replies.Count >= MinLastingAttempts && replies[^1].At - replies[0].At >= MaxRetry
             && facts.End - replies[^1].At <= MaxRetry);
 
     // No further attempt can succeed then.
@@ -90,6 +90,8 @@ internal static class FailedSynchronizations
             || SlowLoads.IsAnyAt(facts, from + (to - from) / 2)
             || facts.OutagesOf(member).Any(outage => outage.From <= to && outage.End >= from
                 && (outage.IsOpen || to - outage.End < MinDuration))
+            || causes.Exists(one => one.Kind == FaultKind.WrongAddress && one.From <= from && !(one.Period.Until < to)
+                && one.Members.Contains(StaleReplicas.FindPrimary(facts, member, from - MaxRetry) ?? -1))
             || causes.Exists(one => one.Kind == FaultKind.ReplicaBufferFull && one.From <= to && one.To >= from);
     }
 

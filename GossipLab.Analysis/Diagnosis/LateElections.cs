@@ -158,7 +158,7 @@ internal sealed class LateElections
         // A tail can have lost the term, but a process that has started since would report a new one.
         if (term is not { } last)
         {
-            return StartsAndStops.Of(winner, TimeSpan.MinValue, at - Ending).Any() && !_log.IsFiltered;
+            return StartsAndStops.Of(winner, TimeSpan.MinValue, at - Ending).Any();
         }
 
         if (last.Kind != LogEventKind.LeadershipLost)

@@ -3,6 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says what logs show if they do not tell the cause, and what would help to find it.</summary>
 internal static class OpenQuestions
 {
+    private const string ShortRefusal = "A primary refused commands for less than half a second. After a cut it would "
+        + "have waited longer, so a slot seems to have had no owner, as can happen while slots are moved.";
+
     public const string LongerLogs = "A longer part of the logs, from before the first problem on, may tell it.";
 
     private const int MinRepeats = 2;
@@ -11,6 +14,12 @@ internal static class OpenQuestions
     private static readonly TimeSpan UsualSuspicion = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan MaxWork = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MinSteady = TimeSpan.FromMinutes(10);
+
+    /// <summary>Explains very short refusals beside the removal of nodes, whose slots are moved before.</summary>
+    public static IEnumerable<string> DescribeBesideRemoval(LogFacts facts, List<LikelyCause> incidents) =>
+        incidents.Exists(one => one.Kind == FaultKind.NodeReset)
+        && facts.Problems.Exists(found => found.Kind == LogEventKind.LostMajority && IsTooShortForCut(facts, found))
+            ? [ShortRefusal] : [];
 
     /// <summary>Returns the result for a text that has no known message with a time.</summary>
     public static (DiagnosisVerdict Verdict, string Summary) WithoutEvents(ClusterLog log)
@@ -251,9 +260,7 @@ internal static class OpenQuestions
         if (losses.Count > 0 && losses.Exists(loss => IsTooShortForCut(facts, loss))
             && losses.TrueForAll(loss => IsTooShortForCut(facts, loss) || IsBeforeShutdown(facts, loss)))
         {
-            return UnseenPromotions.DescribeAt(facts, losses) ?? "A primary refused commands for less than half a "
-                + "second. After a cut it would have waited longer, so a slot seems to have had no owner, as can "
-                + "happen while slots are moved. ";
+            return UnseenPromotions.DescribeAt(facts, losses) ?? $"{ShortRefusal} ";
         }
 
         if (losses.Count > 0)

@@ -169,10 +169,12 @@ internal static class RaftServers
         facts.Servers.Count >= UsualMinimum && 2 * facts.Servers.Intersect(members).Count() > facts.Servers.Count;
 
     /// <summary>Returns whether the log of a server ends with it as the leader.</summary>
+    /// <remarks>A tail can have lost the election. Only a leader changes the voters.</remarks>
     public static bool Leads(LogFacts facts, int server) =>
-        facts.Log.Elections.LastOf(found => found.Author == server && IsOfLeader(found))
-            is { Kind: LogEventKind.LeadershipAcquired } won
-        && facts.Next(server, LogEventKind.Started, won.At) is null;
+        (facts.Log.Elections.LastOf(found => found.Author == server && IsOfLeader(found))
+            ?? facts.Log.Side.Of(LogEventKind.VoterRemoved).LastOf(found => found.Author == server))
+            is { Kind: LogEventKind.LeadershipAcquired or LogEventKind.VoterRemoved } sign
+        && facts.Next(server, LogEventKind.Started, sign.At) is null;
 
     /// <summary>Returns the missed servers that have fallen silent, if the rest is no majority; else none.</summary>
     public static int[] FindSilentMajority(LogFacts facts, EndState state)

@@ -108,5 +108,6 @@ internal static class ReplacedServers
     private static bool IsNew(LogFacts facts, LogEvent added) => added.Subject < facts.MemberCount
         && facts.About(added.Subject, TimeSpan.MinValue, added.At).ToList() is [var first, ..] before
         && !before.Exists(found => found.IsFailure || found.Kind == LogEventKind.Left)
-        && first.At - facts.Log.Members[added.Author].First > Forming;
+        && (first.At - facts.Log.Members[added.Author].First > Forming
+            || facts.Log.Side.Of(LogEventKind.VoterRemoved).Any(removal => removal.At < first.At));
 }

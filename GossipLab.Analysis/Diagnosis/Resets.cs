@@ -2,7 +2,8 @@ namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
 /// Finds nodes that were told to forget their cluster. Such a node writes the lines of a lost majority, and after a
-/// hard reset Valkey 9.1.0 flags its old id at once. Redis 8.8.0 reports only a hard reset.
+/// hard reset Valkey 9.1.0 flags its old id at once. Redis 8.8.0 reports only a hard reset, but a replica shows
+/// a soft one by its role.
 /// </summary>
 internal static class Resets
 {
@@ -12,7 +13,50 @@ internal static class Resets
         + "Then add the node again (CLUSTER MEET, CLUSTER REPLICATE), and remove an old id that is still listed "
         + "(CLUSTER FORGET).";
 
+    private const string ReplicaAdvice = "If you meant to remove it, check that each primary still has a replica. If "
+        + "it was a mistake, add the node again (CLUSTER MEET, CLUSTER REPLICATE), and remove an old id that is still "
+        + "listed (CLUSTER FORGET).";
+
+    private const string Inference = "It was a replica, and refuses commands as a primary (M), without an election.";
+
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    /// <summary>Returns the log with a reset for each replica that begins to refuse commands as a primary.</summary>
+    /// <remarks>Without an election or a restart, only a reset makes it one. So does del-node.</remarks>
+    public static ClusterLog Infer(ClusterLog log)
+    {
+        if (log.Program.IsOfReplica is not { } isOfReplica
+            || !log.Events.Any(found => found.Kind == LogEventKind.Unavailable))
+        {
+            return log;
+        }
+
+        var turns = new EventIndex(log, found => found.Author, found => found.Kind is LogEventKind.Following
+            or LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Started or LogEventKind.Resumed
+            or LogEventKind.Identified or LogEventKind.Reset or LogEventKind.ReplicaConnected);
+        var events = new List<LogEvent>(log.Events.Count);
+        var resets = new TimeSpan?[log.Members.Count];
+        foreach (var found in log.Events)
+        {
+            if (found is { Kind: LogEventKind.Unavailable, Line: >= 0 }
+                && turns.Of(found.Author, TimeSpan.MinValue, found.At + Moment).LastOrNull()
+                    is { Kind: LogEventKind.Following or LogEventKind.Synchronized } turn
+                && turn.At < found.At && !(resets[found.Author] > turn.At) && IsOfPrimary(found, turn))
+            {
+                events.Add(found with { Kind = LogEventKind.Reset, IsInferred = true });
+                resets[found.Author] = found.At;
+            }
+
+            events.Add(found);
+        }
+
+        return log with { Events = events.ToArray() };
+
+        // Lines in syslog have no role. A replica that has lost its primary in another way connects again at once.
+        bool IsOfPrimary(LogEvent refusal, LogEvent turn) => !isOfReplica(log.Texts[refusal.Line])
+            ?? EventIndex.Within(EventIndex.AsArray(log.Events), refusal.At - Moment, refusal.At).Any(lost =>
+                lost.Kind == LogEventKind.PrimaryLost && lost.Author == refusal.Author && lost.At > turn.At);
+    }
 
     /// <summary>Says which former replicas are members again after a reset, but have not got a primary.</summary>
     public static IEnumerable<string> DescribeIdle(LogFacts facts, EndState state) =>
@@ -36,19 +80,26 @@ internal static class Resets
         var back = facts.Next(member, LogEventKind.Available, refusal.At);
         var outage = facts.Outages.FirstOrDefault(one => one.Member == member && one.From >= reset.At - Moment
             && one.From <= reset.At + MajorityLosses.Together && !(one.From > back?.At));
-        var keys = facts.By(member, TimeSpan.MinValue, reset.At).LastOf(found => found.Kind is LogEventKind.Following
-            or LogEventKind.ReplicaConnected or LogEventKind.Promoted) is { Kind: not LogEventKind.Following }
+        var role = facts.By(member, TimeSpan.MinValue, reset.At).LastOf(found => found.Kind is LogEventKind.Following
+            or LogEventKind.ReplicaConnected or LogEventKind.Promoted);
+        var wasReplica = reset.IsInferred || role?.Kind == LogEventKind.Following;
+        var keys = role is not null && !wasReplica
             ? " A primary can be reset only without keys: if it had slots, check INFO keyspace in its shard." : "";
         var cause = new LikelyCause(FaultKind.NodeReset, [member])
         {
             Title = $"{facts.NameOf(member)} was taken out of the cluster on request (CLUSTER RESET or del-node).",
-            Advice = back is null ? Advice : "If you did not plan it, find out who ran the command. CLUSTER NODES "
-                + $"shows whether the node has its old role again, and whether an old id is left.{keys}",
+            Advice = (back, wasReplica) switch
+            {
+                (null, true) => ReplicaAdvice,
+                (null, false) => Advice,
+                _ => "If you did not plan it, find out who ran the command. CLUSTER NODES shows whether the node has "
+                    + $"its old role again, and whether an old id is left.{keys}",
+            },
             IsStated = true,
             Period = new IncidentPeriod(reset.At, back?.At) { Basis = TimeBasis.Exact },
             For =
             [
-                facts.Cite("It says so itself.", found => found == reset),
+                facts.Cite(reset.IsInferred ? Inference : "It says so itself.", found => found == reset),
                 .. outage is null ? [] : Consequences.Of(facts, [member], outage.From),
             ],
         };

@@ -7,7 +7,7 @@ internal static class StoppedProcesses
         + "and for a kill by the operating system when memory ran out.";
 
     public const string ShutdownAdvice =
-        "If you planned it, that explains this. A member that leaves first is not missed.";
+        "If you planned it, that explains this. Those that hear of a leave do not miss that member.";
 
     public const string LateLog =
         "A log that begins with the restart, or just before, does not tell whether a crash or a shutdown came first.";

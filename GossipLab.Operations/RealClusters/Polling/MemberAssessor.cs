@@ -432,8 +432,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
 
         return unclear.Select(memory => memory.Name).ToList() is [_, ..] names
             ? $"{ClusterVerdict.Join(names)} left, or failed and was removed, before watching began; the list does "
-                + "not tell in which role. If the cluster is complete as it is, give its number of members to "
-                + "gossiplab watch --expect."
+                + "not tell in which role. Look at that first. Only if the cluster is complete as it is, give its "
+                + "number of members to gossiplab watch --expect."
             : null;
     }
 

@@ -75,7 +75,7 @@ public sealed class ChangingClusterTests
 
     [Fact]
     public void A_removed_node_does_not_wait_to_rejoin_because_another_one_returns() =>
-        Assert.Contains("may have been removed or reset", Of("redis-removal-before-a-cut").State!.Text);
+        Assert.Contains("n1 was reset, and is outside the cluster", Of("redis-removal-before-a-cut").State!.Text);
 
     [Fact]
     public void A_replica_that_wins_in_its_new_shard_before_its_first_copy_has_none_of_the_keys() => Assert.Contains(

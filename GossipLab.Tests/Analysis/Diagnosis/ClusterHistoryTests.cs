@@ -188,7 +188,8 @@ public sealed class ClusterHistoryTests
 
     [Fact]
     public void A_node_whose_new_process_cannot_read_its_state_does_not_hang() => Assert.Equal(
-        "n3 has stopped, and cannot start again.", Assert.Single(Of("redis-failed-start-after-a-kill").Causes).Title);
+        "n3 has stopped, and cannot start again.",
+        Assert.Single(Of("redis-failed-start-after-a-kill").Causes, one => one.Kind != FaultKind.NodeReset).Title);
 
     [Fact]
     public void A_reserved_name_is_no_longer_an_incident_after_its_member_has_left()

@@ -123,6 +123,10 @@ public sealed class LeftoverTests
         Assert.Contains(Of("valkey-quick-rolling-restart").State!.Roles, node => node.Role == "replica of n4");
 
     [Fact]
+    public void A_replica_that_its_primary_refuses_in_the_last_seconds_is_not_healthy() => Assert.Equal(
+        FaultKind.ReplicationBroken, Assert.Single(Of("valkey-replica-is-refused-at-maxclients").Causes).Kind);
+
+    [Fact]
     public void A_line_that_repeats_in_a_busy_loop_displaces_no_event()
     {
         const string Error = "[ERROR] agent.server.rpc: failed to accept RPC conn: error=\"accept tcp 10.5.0.2:8300: "

@@ -141,7 +141,8 @@ public sealed class LookalikeTests
     [Fact]
     public void A_refusal_of_milliseconds_is_no_divided_network()
     {
-        var summary = Of("redis-shard-is-removed").Summary;
+        var diagnosis = Of("redis-shard-is-removed");
+        var summary = string.Join(' ', diagnosis.Notes.Prepend(diagnosis.Summary));
 
         Assert.Contains("a slot seems to have had no owner", summary);
         Assert.DoesNotContain("divided", summary);

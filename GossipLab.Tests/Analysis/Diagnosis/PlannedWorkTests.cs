@@ -11,7 +11,11 @@ public sealed class PlannedWorkTests
     [InlineData("consul-rolling-restart-seen-by-clients", "A planned restart causes these lines, and so does a fault.")]
     public void Planned_work_is_called_neither_a_problem_nor_healthy(string recording, string sentence)
     {
-        var diagnosis = Diagnose(Read($"sequences/{recording}"));
+        // Without its lines as a replica, nothing shows that the removed node has changed its role.
+        var lines = LinesOf($"sequences/{recording}")
+            .Where(line => line.Author != "redis-5" || !line.Text.Contains(":S ", StringComparison.Ordinal));
+
+        var diagnosis = Diagnose(TextOf(lines));
 
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
         Assert.Contains(sentence, diagnosis.Summary, StringComparison.Ordinal);

@@ -39,7 +39,7 @@ public sealed class ShardMemberTests
 
     [Fact]
     public void A_replica_that_was_reset_is_not_listed_as_a_primary() =>
-        Assert.Contains("n4: unknown; refused commands", RowsOf(Of("redis-replica-is-reset-after-a-failover")));
+        Assert.Contains("n4: unknown; was reset", RowsOf(Of("redis-replica-is-reset-after-a-failover")));
 
     // The return of a flagged node can be inferred from the line of another, which has the role of that one.
     [Fact]

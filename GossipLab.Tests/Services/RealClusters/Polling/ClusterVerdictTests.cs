@@ -86,8 +86,8 @@ public sealed class ClusterVerdictTests
     public void A_removal_before_watching_began_is_no_proof_of_a_leave_unless_the_rest_is_all_that_is_expected()
     {
         Assert.Equal("Unknown: The state of the cluster is unknown. n2 left, or failed and was removed, before "
-            + "watching began; the list does not tell in which role. If the cluster is complete as it is, give its "
-            + "number of members to gossiplab watch --expect.", TextOf(Round([Removed])));
+            + "watching began; the list does not tell in which role. Look at that first. Only if the cluster is "
+            + "complete as it is, give its number of members to gossiplab watch --expect.", TextOf(Round([Removed])));
         _assessor = new MemberAssessor(_cluster) { Expected = 2 };
         Assert.Equal(VerdictKind.Healthy, Round([Removed]).Verdict.Kind);
     }
