@@ -153,7 +153,7 @@ internal static class DiagnosisSteps
         amended = amended.ConvertAll(cause => PartitionSides.WithSharedSide(facts, causes, cause));
         amended = amended.ConvertAll(cause => PartitionSides.WithDividedSide(causes, cause));
         amended.AddRange(HiddenShutdowns.FindLasting(facts, amended));
-        return Consistency.WithoutContradictions(LoadFailures.JoinWithEnds(amended));
+        return Consistency.WithoutContradictions(LoadFailures.JoinWithEnds(facts, amended));
     }
 
     // These rest on lines that are no problems of the gossip, so quiet logs can have them too.

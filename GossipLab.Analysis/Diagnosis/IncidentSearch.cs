@@ -267,39 +267,9 @@ internal sealed class IncidentSearch(LogFacts facts)
     {
         var member = outages[0].Member;
         var isOpen = Array.Exists(outages, outage => outage.IsOpen);
-        var what = outages[0].First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
-        var pool = Array.TrueForAll(outages, outage => outage.First.IsSecondPool) ? " in the WAN pool" : "";
         var hasLostListers = !isOpen && HasOutlivedListers(outages[^1]);
-        var extent = outages switch
-        {
-            _ when Episodes.AreCountable(facts, outages) => $" {outages.Length} times",
-            [_, _, ..] => " more than once",
-            [{ IsOpen: false } only] when only.First.Kind == LogEventKind.Unheard =>
-                $" {UnheardNodes.DescribeTime(facts)}",
-            [_] when hasLostListers => "",
-            [{ IsOpen: false, IsEndUnreported: false } only] => $" {HeldFlags.DescribeDuration(facts, only)}",
-            _ => "",
-        };
         int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
-        var byWhom = DividedViews.ByWhom(facts, outages);
-        var title = $"{facts.NameOf(member)} was {what}{pool}{byWhom}{extent}. No cause was found.";
-        var advice = WrongAddresses.Advise(facts, outages[0]) ?? OpenQuestions.NextStep(facts, [member]);
-        var first = facts.TimeOf(facts.Log.Members[member].First.GetValueOrDefault());
-        if (LogCoverage.BeginsLate(facts, outages[0]) && first != facts.TimeOf(outages[0].From))
-        {
-            title += $" Its own log begins only at {first}.";
-            if (LoneVerdicts.FindLoneAccuser(facts, member) is null)
-            {
-                advice = OpenQuestions.LongerLogs;
-            }
-        }
-
-        if (outages is [var single] && Recoveries.FindLossBefore(facts, single) is { } loss)
-        {
-            title = $"{facts.NameOf(member)} was {what}{extent}, although it ran. {DescribeOldSuspicion(single, loss)}";
-            advice = $"Check the network between the primaries at {facts.TimeOf(loss.At)}, and just before.";
-        }
-
+        var (title, advice) = DescribeAbsence(outages, hasLostListers);
         var witnessedUntil = outages[^1].FindEndOfWitnesses(facts.Log);
         if (witnessedUntil is null && Removals.FindForced(facts, outages[^1]) is { } removal
             && !Removals.FollowsOwnLeave(facts, removal))
@@ -340,5 +310,48 @@ internal sealed class IncidentSearch(LogFacts facts)
                     && found.IsFailure && found.At >= outages[0].From && (isOpen || found.At <= outages[^1].End)),
             ],
         };
+    }
+
+    private (string Title, string Advice) DescribeAbsence(LogOutage[] outages, bool hasLostListers)
+    {
+        var member = outages[0].Member;
+        var what = outages[0].First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
+        var pool = Array.TrueForAll(outages, outage => outage.First.IsSecondPool) ? " in the WAN pool" : "";
+        var extent = outages switch
+        {
+            _ when Episodes.AreCountable(facts, outages) => $" {outages.Length} times",
+            [_, _, ..] => " more than once",
+            [{ IsOpen: false } only] when only.First.Kind == LogEventKind.Unheard =>
+                $" {UnheardNodes.DescribeTime(facts)}",
+            [_] when hasLostListers => "",
+            [{ IsOpen: false, IsEndUnreported: false } only] => $" {HeldFlags.DescribeDuration(facts, only)}",
+            _ => "",
+        };
+        var byWhom = DividedViews.ByWhom(facts, outages);
+        var title = $"{facts.NameOf(member)} was {what}{pool}{byWhom}{extent}. No cause was found.";
+        var advice = WrongAddresses.Advise(facts, outages[0]) ?? OpenQuestions.NextStep(facts, [member]);
+        var first = facts.TimeOf(facts.Log.Members[member].First.GetValueOrDefault());
+        if (LogCoverage.BeginsLate(facts, outages[0]) && first != facts.TimeOf(outages[0].From))
+        {
+            title += $" Its own log begins only at {first}.";
+            if (LoneVerdicts.FindLoneAccuser(facts, member) is null)
+            {
+                advice = OpenQuestions.LongerLogs;
+            }
+        }
+
+        if (outages is [var single] && Recoveries.FindLossBefore(facts, single) is { } loss)
+        {
+            title = $"{facts.NameOf(member)} was {what}{extent}, although it ran. {DescribeOldSuspicion(single, loss)}";
+            advice = $"Check the network between the primaries at {facts.TimeOf(loss.At)}, and just before.";
+        }
+        else if (outages is [var quiet] && MissedMembers.WasRefusingBefore(facts, quiet))
+        {
+            title += " It did not restart, so it stood still or was cut off. A node that already refuses commands "
+                + "writes no line about a cut.";
+            advice = AdviceSteps.Join(FrozenProcesses.Advice, "Check its network and its firewall at that time.");
+        }
+
+        return (title, advice);
     }
 }

@@ -224,9 +224,17 @@ internal static class InterruptionSearch
         return gap with { IsOngoing = false, LaterElection = later };
     }
 
-    private static bool MayBeApart(LogFacts facts, int member, int other) =>
-        facts.OutagesOf(member).Any(IsOpen) || facts.OutagesOf(other).Where(IsOpen)
-            .Any(outage => outage.Accusers.Contains(member) || outage.Listers.Contains(member));
+    // The far side of a cut misses both members of the near one.
+    private static bool MayBeApart(LogFacts facts, int member, int other)
+    {
+        var againstMember = FindAccusers(member);
+        var againstOther = FindAccusers(other);
+        return againstOther.Contains(member) || againstMember.Contains(other)
+            || (facts.OutagesOf(member).Any(IsOpen) && !againstMember.Overlaps(againstOther));
+
+        HashSet<int> FindAccusers(int accused) =>
+            [.. facts.OutagesOf(accused).Where(IsOpen).SelectMany(outage => outage.Accusers.Concat(outage.Listers))];
+    }
 
     private static bool IsOpen(LogOutage outage) => outage.IsOpen && !outage.First.IsSecondPool;
 

@@ -5,6 +5,9 @@ internal static class LoadFailures
 {
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
 
+    // One start writes all its errors within this time.
+    private static readonly TimeSpan SameStart = TimeSpan.FromSeconds(1);
+
     /// <summary>
     /// Returns the log without the starts that end so, however long the loading took. A replica writes the same errors
     /// about a copy from its primary; those are removed.
@@ -47,8 +50,8 @@ internal static class LoadFailures
         return log with { Events = log.Events.Where((_, index) => !removed.Contains(index)).ToArray() };
     }
 
-    /// <summary>Joins such failures with the end before them, if the others have noticed that only later.</summary>
-    public static List<LikelyCause> JoinWithEnds(List<LikelyCause> causes)
+    /// <summary>Joins such failures with the end before them, which the others may notice later, or never.</summary>
+    public static List<LikelyCause> JoinWithEnds(LogFacts facts, List<LikelyCause> causes)
     {
         var joined = causes.ToList();
         foreach (var failed in causes.Where(cause => cause.Problems is [{ IsLoadFailure: true }, ..]))
@@ -60,6 +63,10 @@ internal static class LoadFailures
             {
                 joined[place] = Join(joined[place], failed);
                 joined.Remove(failed);
+            }
+            else if (joined.IndexOf(failed) is >= 0 and var own)
+            {
+                joined[own] = WithEarlierCrash(facts, failed, failed.Problems[0].At);
             }
         }
 
@@ -83,10 +90,13 @@ internal static class LoadFailures
         var from = outage?.From < first.At ? outage.From : first.At;
         var (file, tool) = first.Kind == LogEventKind.SnapshotUnreadable
             ? ("RDB file", "redis-check-rdb") : ("append-only file", "redis-check-aof");
+        var last = lines.Max(line => line.At);
+        var when = last - first.At > SameStart ? $"again and again {facts.Between(first.At, last)}"
+            : $"at {facts.TimeOf(first.At)}";
         var cause = new LikelyCause(FaultKind.StoppedProcess, [member])
         {
-            Title = $"{facts.NameOf(member)} failed to start at {facts.TimeOf(first.At)}, because it could not load "
-                + $"its {file}." + (from < first.At ? " It had been missed before that." : ""),
+            Title = $"{facts.NameOf(member)} failed to start {when}, because it could not load its {file}."
+                + (from < first.At ? " It had been missed before that." : ""),
             Advice = $"The quoted line has the reason. Keep a copy of the file, and check it with {tool}. If the node "
                 + "is a replica of a running primary, or a replica has taken over, it can start without the file and "
                 + "copy the data. Otherwise restore a backup: a primary that starts empty makes its replicas drop "
@@ -110,6 +120,17 @@ internal static class LoadFailures
                 + "that one. A start without the file does not help while the primary sends the same format.",
             For = [new("It does not know the format.", facts.LinesOf([line])), .. cause.For],
         };
+
+    private static LikelyCause WithEarlierCrash(LogFacts facts, LikelyCause cause, TimeSpan at)
+    {
+        var turn = facts.By(cause.Members[0], TimeSpan.MinValue, at)
+            .LastOf(found => OwnLines.IsStartOrStop(found) || found.Kind == LogEventKind.StartFailed);
+        return turn?.Kind != LogEventKind.Started || facts.Log.IsFiltered ? cause : cause with
+        {
+            Title = $"{cause.Title} The process before has no shutdown in the log: a crash or a kill.",
+            Advice = AdviceSteps.Join(cause.Advice, StoppedProcesses.Advice),
+        };
+    }
 
     private static LikelyCause Join(LikelyCause end, LikelyCause failed) => end with
     {

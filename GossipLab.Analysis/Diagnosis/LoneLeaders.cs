@@ -133,7 +133,8 @@ internal static class LoneLeaders
     /// <summary>Returns whether a server leads alone since an election after a time. A tail can lack why.</summary>
     public static bool LeadsSince(LogFacts facts, TimeSpan time) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
         is [.., var alone] && alone.At > time && facts.Log.Members[alone.Author].First > alone.At - Starting
-        && FindEnd(facts, alone) is null && FindAddition(facts, alone) is null;
+        && FindEnd(facts, alone) is null
+        && !facts.Log.VoteChanges.Any(found => found.Kind == LogEventKind.VoterAdded && found.At >= alone.At);
 
     /// <summary>Warns if the old voters have replaced such a server, and so its history.</summary>
     /// <remarks>They did in 3 of 4 runs in which they had held an election of their own before they ended.</remarks>

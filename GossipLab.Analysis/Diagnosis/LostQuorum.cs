@@ -32,8 +32,11 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             return null;
         }
 
-        return FindByMissingServers(facts, causes, state) ?? FindByFailedStores(facts, causes, state)
-            ?? FindByFailedElections(facts, causes, state) ?? FindByEndedServers(facts, state);
+        // A server that has returned without its vote tells of that only after some failed elections.
+        var returned = facts.Servers.Where(server => WasRemovedBefore(facts, server) && WasEverRemoved(facts, server));
+        return FindByMissingServers(facts, causes, state, returned: []) ?? FindByFailedStores(facts, causes, state)
+            ?? FindByFailedElections(facts, causes, state) ?? FindByEndedServers(facts, state)
+            ?? FindByMissingServers(facts, causes, state, [.. returned]);
     }
 
     /// <summary>Returns the loss if no server is left to report it, and the logs of most show their end.</summary>
@@ -289,14 +292,16 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         _ => $", if there are only these {facts.Servers.Count}",
     };
 
-    private static LostQuorum? FindByMissingServers(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
+    private static LostQuorum? FindByMissingServers(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state, int[] returned)
     {
         var servers = facts.Servers;
         var gone = state.Absent
             .Where(one => one.Kind is Absence.Down or Absence.Left && servers.Contains(one.Member)).ToList();
         var away = state.Absent.Where(one => one.Kind is Absence.Removed or Absence.LeftOrRemoved)
             .Select(one => one.Member).Intersect(servers).ToList();
-        int[] removed = [.. RaftPort.FindNonVoters(facts).Union(away).Except(gone.Select(one => one.Member)).Order()];
+        var nonVoters = RaftPort.FindNonVoters(facts).Union(returned);
+        int[] removed = [.. nonVoters.Union(away).Except(gone.Select(one => one.Member)).Order()];
         var voters = servers.Count - removed.Length;
         if (servers.Count < RaftServers.UsualMinimum || gone.Count == 0 || 2 * gone.Count < voters)
         {
@@ -308,11 +313,11 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var witnesses = rest switch
         {
             [] => clients,
-            _ when rest.Intersect(facts.Authors).Any() => rest.Except(away),
+            _ when rest.Intersect(facts.Authors).Any() => rest.Except(away).Except(returned),
             _ => clients.Except(state.Absent.Select(one => one.Member)),
         };
         if (rest.Exists(server => RaftServers.Leads(facts, server)) || FindLastMiss(facts, witnesses) is not { } miss
-            || gone.Exists(one => one.Since.At > miss.At))
+            || gone.Exists(one => (Onsets.FindEarlierMiss(facts, one.Member, one.Since.At) ?? one.Since.At) > miss.At))
         {
             return null;
         }
@@ -332,10 +337,10 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var oldNames = servers.FindAll(server => RenamedAgents.TakesNewVote(facts, server));
         var count = gone.Count(one => !oldNames.Contains(one.Member));
         var missing = count == 1 ? "1 is missing" : $"{count} are missing";
-        var returned = removed.Length == 0 ? "" : $", {facts.NamesOf(removed)} had no vote";
+        var withoutVote = removed.Length == 0 ? "" : $", {facts.NamesOf(removed)} had no vote";
         return new LostQuorum(
             $"{who} lost their quorum{ConditionOf(facts)}: writes fail.",
-            $"Of the servers {facts.NamesOf([.. servers.Except(oldNames)])}, {missing}{returned}, and "
+            $"Of the servers {facts.NamesOf([.. servers.Except(oldNames)])}, {missing}{withoutVote}, and "
             + $"{facts.NameOf(miss.Author)} still found no {missed} at {facts.TimeOf(miss.At)}."
             + DescribeFormerVoters(facts, gone, away),
             isCertain);

@@ -159,6 +159,10 @@ internal static class MissedMembers
         }, found => outages.Exists(outage => IsOf(found, outage)));
     }
 
+    /// <summary>Returns whether only a refusal from before an outage keeps it from being a freeze.</summary>
+    public static bool WasRefusingBefore(LogFacts facts, LogOutage outage) => !facts.Log.Program.ReportsProbes
+        && MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From) && HasRunOnInSilence(facts, outage);
+
     private static IEnumerable<LogOutage> OutagesOf(LogFacts facts) =>
         facts.Log.Program.ReportsProbes ? [] : facts.Outages.TakeLast(MaxOutages);
 
@@ -234,7 +238,10 @@ internal static class MissedMembers
         && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From);
 
     // Only a program that reports the loss of the majority would have reported a partition.
-    private static bool IsFrozen(LogFacts facts, LogOutage outage)
+    private static bool IsFrozen(LogFacts facts, LogOutage outage) =>
+        HasRunOnInSilence(facts, outage) && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From);
+
+    private static bool HasRunOnInSilence(LogFacts facts, LogOutage outage)
     {
         var member = facts.Log.Members[outage.Member];
         var hasContinued = !outage.IsOpen
@@ -247,7 +254,6 @@ internal static class MissedMembers
                 or LogEventKind.DeclaredFailed)
             && !IsStartOrStop(facts.By(outage.Member, outage.From - 6 * Together, outage.From)
                 .LastOrDefault(found => IsStartOrStop(found) || found.Kind == LogEventKind.Available))
-            && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From)
             && !HasNewProcess(member, outage)
             && !HasLostItsStart(facts, outage) && !MayBeShifted(facts, outage) && !IsStale(facts, outage);
     }

@@ -93,7 +93,7 @@ internal static class RefusalSearch
                 IsOngoing = false,
                 Basis = TimeBasis.Exact,
                 Text = $"{facts.NamesOf(all.Members)} began to refuse commands at {facts.TimeOf(all.From)}"
-                    + $"{later}, and no known line ends that. It may last, or the process may have ended.",
+                    + $"{later}, and no known line ends that. It may last, or the process may hang or have ended.",
             };
         }
     }

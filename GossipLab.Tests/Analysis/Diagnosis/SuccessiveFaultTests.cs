@@ -72,7 +72,7 @@ public sealed class SuccessiveFaultTests
     // n3 is killed at 12:04:38, fails to start eight times, is flagged at 12:05:01, and runs again at 12:05:12.
     [Fact]
     public void A_kill_and_the_failed_starts_after_it_are_one_incident() => Assert.Matches(
-        "a crash or a kill. n3 failed to start at 12:04:38",
+        "a crash or a kill. n3 failed to start again and again between 12:04:38 and 12:05:06",
         Assert.Single(Of("valkey-kill-then-starts-with-a-damaged-file").Incidents).Title);
 
     // raft remove-peer takes the vote of n2. n1 leads on, and the client n6 happens to ask n2.

@@ -385,12 +385,20 @@ internal sealed class RedisNodeList(string address)
         var lost = unflagged.FindAll(node => node.Flags.Contains("noaddr"));
         var served = unflagged.Except(lost).Sum(node => (long)node.Slots);
         var reached = primaries.Count(node => StateOf(node.Flags) == MemberState.Alive);
-        if (served < Slots)
+        var flagged = primaries.Except(unflagged).ToList();
+        var unserved = Slots - served;
+        if (unserved > 0 && flagged.Sum(node => node.Slots) == unserved && flagged.TrueForAll(HasJustAnswered))
+        {
+            return $"it still flags the primaries of {unserved:N0} of {Slots:N0} slots as failed, although they answer "
+                + "it again. Such a flag clears by itself, twice cluster-node-timeout after it was set";
+        }
+
+        if (unserved > 0)
         {
             // Redis 8.8 never flags a node without an address, so no replica takes over, and its state stays "ok".
             var names = ClusterVerdict.Join([.. lost.Select(node => node.Id[..NameLetters])]);
             var reason = lost.Count == 0 ? "" : $", because a node with another id has the address of {names} (noaddr)";
-            return $"{Slots - served:N0} of {Slots:N0} slots have no working primary{reason}";
+            return $"{unserved:N0} of {Slots:N0} slots have no working primary{reason}";
         }
 
         if (2 * reached <= primaries.Count)
@@ -400,6 +408,9 @@ internal sealed class RedisNodeList(string address)
 
         return Fact("cluster_state") is not (null or "ok") and var state ? $"cluster_state is {state}" : null;
     }
+
+    // The time of the ping is 0 unless one waits for its answer.
+    private static bool HasJustAnswered(RedisNodeLine node) => node is { Link: "connected", Ping: 0, Pong: > 0 };
 
     private static MemberState StateOf(string[] flags)
     {

@@ -142,6 +142,14 @@ public sealed class RedisNodeListTests
     public void A_node_that_cannot_serve_all_slots_reports_an_outage(string flags, string facts, string? cause) =>
         Assert.Equal(cause, ReadTwo($"{flags} - 0 0 2 connected", facts).Outage?.Split(": ")[1]);
 
+    // Redis 8.8.0 after a cut: the flag stayed for 16 s after the repair. A ping of 0 means that none is open.
+    [Theory]
+    [InlineData("0 1700000000000 2 connected", true)]
+    [InlineData("1700000001000 1700000000000 2 connected", false)]
+    [InlineData("0 1700000000000 2 disconnected", false)]
+    public void The_flag_of_a_primary_that_answers_again_clears_by_itself(string pings, bool isBack) => Assert.Equal(
+        isBack, ReadTwo($"master,fail - {pings}", "cluster_state:fail").Outage?.Contains("clears by itself"));
+
     // Two replicas of Redis 8.8.0 that restart at each other's address stay so.
     [Fact]
     public void A_node_that_has_lost_the_address_of_a_replica_is_doubted() => Assert.StartsWith(
