@@ -27,7 +27,8 @@ public sealed class CopiedNodeTests
         var diagnosis = Of(Repaired);
 
         var roles = diagnosis.State!.Roles.Select(node => $"{diagnosis.Log.Members[node.Member].Name}: {node.Role}");
-        Assert.Empty(new[] { "n1: primary", "n4: replica of n1", "n6: replica of n3" }.Except(roles));
+        string[] expected = ["n1: primary", "n4: replica of n1", "n6: replica of n3"];
+        Assert.Empty(expected.Except(roles));
     }
 
     [Fact]
