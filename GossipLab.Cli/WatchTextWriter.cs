@@ -34,10 +34,14 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
         }
 
         output.WriteLine();
-        output.WriteLine(TextOf(verdict));
+        output.WriteLine($"{WordOf(verdict.Kind)}: {verdict.Summary}");
+        foreach (var note in verdict.Notes)
+        {
+            output.WriteLine($"  - {note}");
+        }
     }
 
-    public void WriteVerdict(ClusterVerdict verdict) => Note(TextOf(verdict));
+    public void WriteVerdict(ClusterVerdict verdict) => Note($"{WordOf(verdict.Kind)}: {verdict.Text}");
 
     public void WriteUpdate(PolledCluster cluster, PollUpdate update)
     {
@@ -78,8 +82,7 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
         _ => "left",
     };
 
-    private static string TextOf(ClusterVerdict verdict) =>
-        $"{verdict.Kind.ToString().ToUpperInvariant()}: {verdict.Text}";
+    private static string WordOf(VerdictKind kind) => kind.ToString().ToUpperInvariant();
 
     private static string NamesOf(PolledCluster cluster, IEnumerable<int> members) =>
         ClusterVerdict.Join([.. members.Select(member => cluster.Member(member).Name)]);

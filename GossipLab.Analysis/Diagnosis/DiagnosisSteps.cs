@@ -256,6 +256,7 @@ internal static class DiagnosisSteps
         .. MutualSuspicions.Describe(facts, incidents),
         .. MutualSuspicions.DescribeOfPrimary(facts, incidents),
         .. MissedMembers.DescribeSecondFault(facts, incidents),
+        .. new LostConnections(facts).DescribeUnnamed(incidents),
         .. LostService.DescribeUnprotected(facts, state),
         .. RestartedPrimaries.DescribeUnsure(facts),
         .. LoneLeaders.DescribeRecovery(facts),

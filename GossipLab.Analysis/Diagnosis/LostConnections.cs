@@ -93,6 +93,24 @@ internal sealed class LostConnections(LogFacts facts)
             || facts.Next(refusal.Author, LogEventKind.PrimaryLost, refusal.At - Moment)?.At <= refusal.At
         select outage.From - sign?.At).Max();
 
+    /// <summary>Tells of each refusing primary that is one of several ids without a log and without a cause.</summary>
+    /// <remarks>A lost machine takes several nodes with it, and their logs too.</remarks>
+    public IEnumerable<string> DescribeUnnamed(List<LikelyCause> incidents)
+    {
+        var unexplained = incidents.Where(one => one is { Kind: FaultKind.Unknown, Period.Until: null })
+            .SelectMany(one => one.Members).Where(member => !facts.Log.Members[member].HasFile).ToHashSet();
+        return unexplained.Count < 2 ? [] :
+            from refusal in Refusals.TakeLast(MaxCompared)
+            where LastsUntilTakeover(refusal)
+            let won = facts.Next(refusal.Author, LogEventKind.Promoted, refusal.At).GetValueOrDefault()
+            let flagged = FindFlagged(won)
+            let address = ReplicationPeers.AddressIn(facts, refusal)
+            where address is not null && !won.IsForced && flagged.Count > 1 && flagged.TrueForAll(unexplained.Contains)
+            select $"The primary at {address} refused its replica {facts.AuthorOf(refusal)} from "
+                + $"{facts.TimeOf(refusal.At)} on, so its process had stopped, unless a firewall rejects connections. "
+                + $"Its id is {LogFacts.List(flagged.ConvertAll(facts.NameOf), "or")}.";
+    }
+
     // A replica whose own primary is flagged refuses commands, or holds an election.
     private bool IgnoresVerdict(LogEvent loss, LogOutage outage) => loss.Kind == LogEventKind.PrimaryRefused
         && outage.First.Kind != LogEventKind.Unheard && outage.Listers.Contains(loss.Author)
@@ -193,12 +211,17 @@ internal sealed class LostConnections(LogFacts facts)
             return false;
         }
 
-        var flagged = facts.By(refusal.Author, TimeSpan.MinValue, won.At).Where(found => found.IsFailure)
-            .Where(found => found.Kind != LogEventKind.Unheard).Select(found => found.Subject).Distinct()
-            .Where(other => MajorityLosses.ListsAsFailed(facts.By(refusal.Author, TimeSpan.MinValue, won.At), other));
-        return flagged.SequenceEqual([member]) && !facts.By(refusal.Author, refusal.At, won.At).Any(found =>
+        return FindFlagged(won).SequenceEqual([member]) && !facts.By(refusal.Author, refusal.At, won.At).Any(found =>
             found.Kind is LogEventKind.Synchronized or LogEventKind.FailoverRequested or LogEventKind.Started);
     }
+
+    // The nodes that the author of a line lists as failed at that time.
+    private List<int> FindFlagged(LogEvent line) =>
+    [
+        .. facts.By(line.Author, TimeSpan.MinValue, line.At).Where(found => found.IsFailure)
+            .Where(found => found.Kind != LogEventKind.Unheard).Select(found => found.Subject).Distinct()
+            .Where(other => MajorityLosses.ListsAsFailed(facts.By(line.Author, TimeSpan.MinValue, line.At), other)),
+    ];
 
     private static bool IsBefore(LogEvent loss, LogOutage outage) =>
         outage.From - loss.At > Moment && outage.From - loss.At <= MaxDetection;

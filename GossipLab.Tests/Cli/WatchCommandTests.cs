@@ -46,7 +46,7 @@ public sealed class WatchCommandTests : IDisposable
 
         await ChildNode.UntilAsync(async () => await RunAsync("watch", agents.AddressOf(0), "--once") == ExitCode.Done);
 
-        Assert.Matches("HEALTHY: .* Blocked UDP .* A single check misses", $"{_out}");
+        Assert.Matches(@"HEALTHY: .*\n  - Blocked UDP .*\n(.*\n)*  - A single check misses", $"{_out}");
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class WatchCommandTests : IDisposable
         var gossip = await RunAsync("watch", agents.AddressOf(0), "--once", "--gossip-only");
 
         Assert.Equal((ExitCode.NotWhole, ExitCode.Done), (whole, gossip));
-        Assert.Matches("UNKNOWN: .* use --gossip-only", $"{_out}");
+        Assert.Matches(@"UNKNOWN: .*\n(.*\n)*  - .* use --gossip-only", $"{_out}");
         Assert.Contains("HEALTHY: The only member answers. Only membership was", $"{_out}", StringComparison.Ordinal);
     }
 

@@ -53,18 +53,21 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     /// <summary>The names of the members that do not answer and have not failed.</summary>
     public IReadOnlyList<string> Silent { get; init; } = [];
 
-    /// <summary>Sentences about the cluster as a whole.</summary>
+    /// <summary>Sentences about the cluster as a whole: first what fails, and last how to repair it.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Whether the next seconds will tell more about the leader. A single check waits for that.</summary>
     public bool IsLeaderPending { get; init; }
 
-    /// <summary>The headline, the names and the notes.</summary>
-    public string Text => string.Join(' ', new[]
+    /// <summary>The summary and the notes, in one line.</summary>
+    public string Text => string.Join(' ', Notes.Prepend(Summary));
+
+    /// <summary>The headline, and the names of the members that it counts.</summary>
+    public string Summary => string.Join(' ', new[]
     {
         Headline, Sentence("The members take for failed:", WithAddresses([.. Down.Except(Forgotten)])),
         Sentence("Disputed:", WithAddresses(Disputed)), Sentence("No answer from", WithAddresses(Silent)),
-    }.OfType<string>().Concat(Notes));
+    }.OfType<string>());
 
     // Those that count as down, but that no member lists any more.
     private IReadOnlyList<string> Forgotten { get; init; } = [];
@@ -205,6 +208,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private string?[] NotesOf(IReadOnlyList<MemberReading> members, ClusterFacts facts, int missing) =>
     [
         SilenceNote(members),
+        OutageNote(members, facts),
         CutOffNote(members, facts),
         LoneViewNote(members) ?? MinorityNote(members, facts),
         facts.AreAllSlotsServed && members.Any(member => member.Condition == MemberCondition.Down)
@@ -212,7 +216,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Primaries without a working replica:",
             WithAddresses(facts.AreAllSlotsServed ? facts.Unprotected : [])),
         Sentence("Still loading their data, which a restart would begin again:", WithAddresses(facts.Loading)),
-        RivalNote(members, facts) ?? RescueNote(members, facts),
+        RivalNote(members, facts),
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
         DataLossNote(facts),
         facts.Doubt,
@@ -225,7 +229,6 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             facts is { MissingServers: 0, Shortage: not null } ? facts.LeftServers : []),
         facts.HasOnlyClients ? "Servers can run apart from them, and have a leader: enter their addresses too. If "
             + "they do, tell the clients to join them." : null,
-        OutageNote(members, facts),
         Sentence("If the cluster is complete without these forgotten ids, start the watch again:", facts.Forgotten),
         Sentence("Removed after a failure; if the cluster is complete without them, start the watch again:",
             facts.Removed),
@@ -234,6 +237,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Replicas whose link to their primary is down:", WithAddresses(facts.Unlinked)),
         Sentence("Replicas that take over only by CLUSTER FAILOVER (nofailover):",
             WithAddresses(facts.ReplicasWithoutFailover)),
+        RivalNote(members, facts) is null ? RescueNote(members, facts) : null,
         Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id from CLUSTER NODES on every node:",
             facts.StaleIds),
     ];

@@ -41,6 +41,13 @@ public sealed class FollowingFaultTests
         Assert.Contains("Find out why the process ended", cause.Advice);
     }
 
+    // n1 and the replica n5 are killed together, and their logs are gone.
+    [Fact]
+    public void The_address_of_a_dead_primary_is_told_although_two_ids_can_be_its_own() => Assert.Contains(
+        Of("redis-host-is-lost-with-two-logs").Notes,
+        note => note.StartsWith("The primary at 10.0.0.1:6379 refused its replica n4 from 21:20:52 on")
+            && note.EndsWith("Its id is ba9289fc or 69d09214."));
+
     [Fact]
     public void A_node_that_already_refuses_commands_and_falls_silent_stood_still_or_was_cut_off() => Assert.Contains(
         Of("redis-frozen-while-it-refuses-commands").Incidents,

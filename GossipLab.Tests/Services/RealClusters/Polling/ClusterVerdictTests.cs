@@ -255,8 +255,8 @@ public sealed class ClusterVerdictTests
     {
         _answer = _answer with { IsLinkDown = true };
 
-        Assert.Matches("^Unknown: The members agree, but a replica and its primary may have different keys. Compare "
-            + "INFO keyspace .* Replicas whose link to their primary is down: n0, n1.$", TextOf(Round([])));
+        Assert.Matches("^Unknown: The members agree, but a replica and its primary may have different keys. Replicas "
+            + "whose link to their primary is down: n0, n1. Compare INFO keyspace .*$", TextOf(Round([])));
     }
 
     [Theory]

@@ -30,4 +30,15 @@ public sealed class VerdictHintTests
 
         Assert.Equal("The members disagree about 1 of 6 members. Most members refuse requests.", verdict.Headline);
     }
+
+    [Fact]
+    public void A_verdict_tells_what_fails_before_it_tells_how_to_save_the_data()
+    {
+        MemberReading[] members = [new("n1", MemberCondition.Down), new("n2", MemberCondition.Healthy)];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts { Outage = "n2 cannot serve.", Unlinked = ["n2"] });
+
+        Assert.Equal("n2 cannot serve.", verdict.Notes[0]);
+        Assert.StartsWith("Before you start a node", verdict.Notes[^1]);
+    }
 }
