@@ -6,6 +6,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal sealed class AddressHistory
 {
+    private const int MaxStarts = 50;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     private readonly LogFacts _facts;
@@ -16,7 +17,8 @@ internal sealed class AddressHistory
     public AddressHistory(LogFacts facts)
     {
         _facts = facts;
-        var all = facts.Log.Program.ReportsProbes ? [] : FindOwnHosts().Concat(FindMoves());
+        List<Assignment> all = facts.Log.Program.ReportsProbes ? [] : FindOwnHosts().Concat(FindMoves()).ToList();
+        all.AddRange(FindKept(all.ToLookup(one => one.Node)));
         _byNode = all.OrderBy(one => one.From).ToLookup(one => one.Node);
         _last = Enumerable.Range(0, facts.Log.Program.ReportsProbes ? 0 : facts.MemberCount)
             .ToDictionary(node => node, FindLast);
@@ -67,6 +69,19 @@ internal sealed class AddressHistory
         where _facts.By(change.Subject, change.At, _facts.End).TakeWhile(found => found.Kind != LogEventKind.Started)
             .Any(found => found.Kind == LogEventKind.Promoted || IsCallTo(found, change))
         select new Assignment(change.Subject, _facts.AddressOf(change), change.At, IsMove: true);
+
+    // A node that restarts writes no address. It has kept its last one if the only request of a moment reaches it.
+    private IEnumerable<Assignment> FindKept(ILookup<int, Assignment> known) =>
+        from start in _facts.Restarts.TakeLast(MaxStarts)
+        let before = known[start.Author].MaxBy(one => one.From)
+        where before?.Address is not null && before.From < start.At
+        from call in _facts.By(start.Author, start.At, _facts.End).SkipWhile(found => found != start).Skip(1)
+            .TakeWhile(found => found.Kind != LogEventKind.Started)
+            .Where(found => found.Kind == LogEventKind.ReplicaConnected).Take(1)
+        let dialed = _facts.Within(call.At - Moment / 10, call.At + Moment / 10)
+            .Where(found => found.Kind == LogEventKind.Following).Select(_facts.AddressOf).Distinct().ToList()
+        where dialed is [var only] && only == before.Address
+        select before with { From = call.At };
 
     private bool IsCallTo(LogEvent found, LogEvent change) => found.Kind == LogEventKind.ReplicaConnected
         && _facts.Within(found.At - Moment, found.At + Moment)

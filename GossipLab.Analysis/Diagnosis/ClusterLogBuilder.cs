@@ -292,7 +292,7 @@ internal sealed class ClusterLogBuilder
         log = KeyMismatches.TieSenders(ReusedAddresses.Resolve(log));
         log = SideEvents.SetApart(LoopbackAddresses.Mark(log));
         log = log with { Times = TimeFormat.For(log.Members) };
-        log = LateLeaves.Classify(LateElections.Remove(log));
+        log = LateLeaves.Classify(LateElections.Remove(VoidVerdicts.Remove(log)));
         log = Resets.Infer(UnseenPromotions.Infer(log));
         log = ReplacedConnections.Remove(log);
         log = LoadFailures.WithoutTheirStarts(log);

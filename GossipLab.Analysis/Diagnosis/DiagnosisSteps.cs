@@ -201,6 +201,7 @@ internal static class DiagnosisSteps
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var amended = LostService.Amend(facts, causes.ConvertAll(cause => NewIdentities.Amend(facts, cause)), state);
+        amended = amended.ConvertAll(cause => ReplacedServers.WithNewcomer(facts, cause, state));
         amended = amended.ConvertAll(cause => LeaderVacancy.WithSuccessor(facts, FailedStarts.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => OwnReports.WithPanics(facts, StoppedProcesses.WithFirewall(cause)));
         amended = amended.ConvertAll(cause => Removals.Amend(facts, EmptyServers.Amend(facts, cause)));

@@ -40,6 +40,26 @@ internal static class ImpairedObservers
             + $"address that it announces, and its CPU.{more}";
     }
 
+    /// <summary>Returns what to check if all failed probes are from or to one member, without a verdict.</summary>
+    public static string? DescribeCommonEnd(LogFacts facts)
+    {
+        if (facts.AllOutages.Any(outage => outage.IsFailed))
+        {
+            return null;
+        }
+
+        var probes = facts.Log.Events.Where(found => found.Subject != found.Author && found.Kind
+            is LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered or LogEventKind.ConnectionSilent).ToList();
+        var ends = probes.Take(1).SelectMany(found => new[] { found.Author, found.Subject });
+        return ends.Where(IsCommonEnd).ToList() is not [var member] ? null
+            : $"Each failed probe is from or to {facts.NameOf(member)}, which points at {facts.NameOf(member)} itself. "
+                + "Check whether its connection loses packets, and its CPU.";
+
+        bool IsCommonEnd(int end) => probes.TrueForAll(found => found.Concerns(end))
+            && probes.Where(found => found.Author == end).DistinctBy(found => found.Subject).Count() >= MinWitnesses
+            && probes.Where(found => found.Subject == end).DistinctBy(found => found.Author).Count() >= MinWitnesses;
+    }
+
     /// <summary>Finds a member that was reached before, and of which only its own connections work now.</summary>
     public static Explanation? FindBlocked(LogFacts facts)
     {

@@ -285,7 +285,7 @@ internal static class LastEvidence
 
     // The process at that address wrote on after the first refusal, and nobody has missed it since.
     private static TimeSpan? FindLaterLine(LogFacts facts, RefusedConnection refusal) => refusal.Owner is { } owner
-        && facts.Log.Members[owner].Last is { } last && last > refusal.First.At + MaxPause
+        && facts.Log.Members[owner].Last is { } last && last > refusal.First.At + 2 * Moment
         && !facts.By(owner, refusal.First.At - MaxPause, last).Any(one => OwnLines.IsStartOrStop(one) || one.IsCrash)
         && !facts.OutagesOf(owner).Any(outage => outage.IsOpen) ? last : null;
 

@@ -40,9 +40,9 @@ internal static class NewAddresses
         var moves = facts.Log.Events.LatestFirst().Where(found => found.Kind == LogEventKind.AddressChanged)
             .DistinctBy(found => found.Subject).Except(facts.UnconfirmedAddresses)
             .Where(change => !facts.AlternatingAddresses.Contains(change) && HadOtherAddress(facts, change)).ToList();
-        return moves.Count > MaxTold ? [] : moves.Select(FirstReport).OrderBy(change => change.At).Select(change =>
-            $"{facts.NameOf(change.Subject)} has announced the new address {facts.AddressOf(change)} at "
-            + $"{facts.TimeOf(change.At)}.");
+        var told = moves.Count > MaxTold ? [] : moves.Select(FirstReport).OrderBy(change => change.At).ToList();
+        return told.Select(change => $"{facts.NameOf(change.Subject)} has announced the new address "
+            + $"{facts.AddressOf(change)} at {facts.TimeOf(change.At)}.").Concat(DescribeOldHosts(facts, moves));
 
         // Nodes report the same change at different times, and some do so again and again.
         LogEvent FirstReport(LogEvent last) => facts.About(last.Subject, last.At - MaxUntilFlag, last.At)
@@ -112,6 +112,20 @@ internal static class NewAddresses
     public static string DescribeChange(LogFacts facts, LogEvent change) => HadOtherAddress(facts, change)
         ? $"a new address, {facts.AddressOf(change)}"
         : $"a new address or bus port (now at {facts.AddressOf(change)})";
+
+    // A node learns its own address only from a request to meet, and keeps it in nodes.conf.
+    private static IEnumerable<string> DescribeOldHosts(LogFacts facts, List<LogEvent> moves)
+    {
+        int[] unmet = [.. moves.Where(HasOldHost).Select(change => change.Subject).Order()];
+        return unmet.Length == 0 ? [] :
+        [
+            $"{facts.NamesOf(unmet)} can go on to give clients the old address: look at the line \"myself\" in CLUSTER "
+                + "NODES there. If so, run CLUSTER MEET with the new address on another node.",
+        ];
+
+        bool HasOldHost(LogEvent change) => facts.Log.OwnHosts.LastOf(own => own.Author == change.Subject) is { } last
+            && last.At < change.At && facts.AddressOf(last) != LogAddress.Host(facts.AddressOf(change));
+    }
 
     // At a wrong address, it would have been flagged sooner.
     private static bool HasFailedLater(LogFacts facts, LogEvent change)

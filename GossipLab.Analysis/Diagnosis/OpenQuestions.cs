@@ -100,7 +100,7 @@ internal static class OpenQuestions
 
         var hasDoubt = accused is [var most, ..] && GossipTrouble.FindDoubtOfAuthors(facts, most) is not null;
         if (LogCoverage.DescribeGap(facts) is null && !hasDoubt && !ScatteredLosses.IsEverywhere(facts)
-            && ImpairedObservers.Describe(facts) is { } observer)
+            && (ImpairedObservers.Describe(facts) ?? ImpairedObservers.DescribeCommonEnd(facts)) is { } observer)
         {
             return $"The logs report problems, but no cause was found. {observer}";
         }

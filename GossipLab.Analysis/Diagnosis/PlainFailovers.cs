@@ -111,10 +111,12 @@ internal static class PlainFailovers
                 && !(facts.Next(line.Author, LogEventKind.Started, line.At)?.At < won.At));
     }
 
-    // A process that had writes which its successor lacks needs a new copy.
+    // A process that had writes which its successor lacks needs a new copy. One that has just started says nothing
+    // about the process before, unless the winner has copied from it.
     private static bool HasOldPrimaryContinued(LogFacts facts, LogEvent won) =>
         (StaleReplicas.FindReplaced(facts, won) ?? FindSteppedDown(facts, won)) is { } former
-        && facts.By(former, won.At - MaxReconnect, won.At).All(found => found.Kind != LogEventKind.Started)
+        && facts.By(former, won.At - MaxReconnect, won.At).Where(found => found.Kind == LogEventKind.Started)
+            .All(start => facts.Next(won.Author, LogEventKind.Synchronized, start.At)?.At <= won.At)
         && facts.By(former, won.At, facts.End)
             .FirstOf(found => IsChangeOfData(found) || found.Kind is LogEventKind.LoadedNothing or LogEventKind.Resumed)
             is { Kind: LogEventKind.Synchronized };

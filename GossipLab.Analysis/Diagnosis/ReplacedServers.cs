@@ -77,6 +77,28 @@ internal static class ReplacedServers
         };
     }
 
+    /// <summary>Adds to the lasting end of a server that a new one has come, if no log has the voters.</summary>
+    public static LikelyCause WithNewcomer(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        if (incident is not { Members: [var old], Period.Until: null } || !Consistency.IsEnd(incident)
+            || !facts.Servers.Contains(old) || facts.Log.Elections.LastOrNull() is { IsElection: false }
+            || facts.Log.VoteChanges.Any(change => change.At > incident.Period.From))
+        {
+            return incident;
+        }
+
+        var newcomers = facts.Servers.FindAll(server => state.Absent.All(one => one.Member != server)
+            && facts.About(server).FirstOrNull() is { Kind: LogEventKind.Started, Number: 0 } first
+            && first.At > incident.Period.From && facts.Starts.BeginsLog(first)
+            && facts.About(server).Any(found => found.Kind == LogEventKind.Joined && found.Author != server));
+        return newcomers is not [var newcomer] ? incident : incident with
+        {
+            Advice = AdviceSteps.Join($"The new server {facts.NameOf(newcomer)} has joined since. If it replaces "
+                + $"{facts.NameOf(old)}, and \"consul operator raft list-peers\" shows it as a voter, "
+                + $"{facts.NameOf(old)} need not be started again.", incident.Advice),
+        };
+    }
+
     // A server that came with the old one, or before its crash, was meant to run beside it.
     private static bool CanReplace(LogFacts facts, LogEvent added, LogEvent leave)
     {

@@ -88,6 +88,13 @@ internal static class SilentMembers
             return false;
         }
 
+        // Only the member itself can change its tags, and that news ends a suspicion.
+        if (facts.Log.Updates.Any(found => found.Subject == outage.Member && found.At > outage.To
+            && found.IsSecondPool == outage.First.IsSecondPool && outage.Accusers.Contains(found.Author)))
+        {
+            return false;
+        }
+
         // A suspicion that nobody confirms lasts longer.
         var probes = IsLeftAlone(facts, outage.Member, outage.From) ? 2 * ProbesOfSuspicion : ProbesOfSuspicion;
 

@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class UnprovedEnds
 {
+    // An agent tries to join every 30 s.
+    private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(35);
+
     /// <summary>Returns such an incident as "last seen" if all of its members have stayed failed.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause incident, EndState state)
     {
@@ -15,6 +18,19 @@ internal static class UnprovedEnds
                 && one.Since.At <= incident.Period.From + StoppedProcesses.Ending))
         {
             return incident with { Period = incident.Period with { Until = null, LastSeen = incident.To } };
+        }
+
+        // A rejected member that runs tries again and again, and both ends report that.
+        if (incident is { Kind: FaultKind.Rejected, Members: [var silent], Period: { Until: null, LastSeen: null } }
+            && facts.Log.Members[silent].Last is { } last && facts.End - last > MaxRetry
+            && incident.Problems.LastOf(found => found.Kind is LogEventKind.SameId or LogEventKind.OtherDatacenter)
+                is { } rejection && facts.End - rejection.At > MaxRetry)
+        {
+            return incident with
+            {
+                Title = $"{incident.Title} Its log ends at {facts.TimeOf(last)}, so it may have ended since.",
+                Period = incident.Period with { LastSeen = rejection.At },
+            };
         }
 
         // A member that joins over its own connections still gets no answer to its pings.

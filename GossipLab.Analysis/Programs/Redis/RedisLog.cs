@@ -260,9 +260,9 @@ internal static class RedisLog
             + "out.",
         [FaultKind.Shutdown] =
             "Redis tells nobody of a shutdown. Before you stop a primary, run CLUSTER FAILOVER on its replica.",
-        [FaultKind.CrashLoop] = "Find out why the process ends, for example at a memory limit. A primary that returns "
-            + "without its data makes its replicas drop theirs: turn on appendonly, or delay its restart until a "
-            + "replica has taken over. That can take twice cluster-node-timeout, and some seconds more.",
+        [FaultKind.CrashLoop] = "Find out why the process ends, for example at a memory limit. If it is a primary, "
+            + "delay its restart until a replica has taken over. That can take twice cluster-node-timeout, and some "
+            + "seconds more. Without appendonly it can return empty, which makes its replicas drop their data.",
         [FaultKind.WrongAddress] = "Check cluster-announce-ip, cluster-announce-port and cluster-announce-bus-port of "
             + "that node. All nodes and clients must reach them.",
         [FaultKind.OldAddresses] = "The addresses in nodes.conf are out of date. CLUSTER NODES on a node that "

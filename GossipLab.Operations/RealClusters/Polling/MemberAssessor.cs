@@ -70,6 +70,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             HasReplacedPrimary = SlotClaims.Conflict(cluster, observers),
             IsOutOfSight = answers.Count > 0 && answers.TrueForAll(answer => answer.IsInNoCluster),
             Sides = Array.Exists(members, one => one.Condition == MemberCondition.Healthy) ? [] : FindSides(observers),
+            CutLink = members.Count(one => one.Condition == MemberCondition.Disputed) == 2
+                ? MutualDoubts.FindPair(cluster, observers) : [],
             Forgotten = answers.Exists(answer => answer.RemovesOnlyByCommand)
                 ? [.. members.Where((one, member) => one.Condition == MemberCondition.Down && !tallies[member].IsListed)
                     .Select(one => one.Name)]

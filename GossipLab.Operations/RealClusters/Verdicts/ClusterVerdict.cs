@@ -210,6 +210,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         SilenceNote(members),
         OutageNote(members, facts),
         CutOffNote(members, facts),
+        facts.CutLink is [var one, var other]
+            ? $"{one} and {other} miss each other, and the others miss neither: check the network between the two."
+            : null,
         LoneViewNote(members) ?? MinorityNote(members, facts),
         facts.AreAllSlotsServed && members.Any(member => member.Condition == MemberCondition.Down)
             ? "Every slot has a primary that answers." : null,
@@ -221,7 +224,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         DataLossNote(facts),
         facts.Doubt,
         CutOffNote(members, facts) is null ? SidesNote(facts) : null,
-        missing + facts.Failed.Count > 0 || members.Any(one => one.HasFailed) ? ShortageNote(facts) : null,
+        missing + facts.Failed.Count > 0 || members.Any(member => member.HasFailed) ? ShortageNote(facts) : null,
         .. WorstFirst(facts.Leaders).Select(finding => finding.Note).Where(note => note.Length > 0).Take(MaxNames),
         MissingNote(facts, missing),
         Sentence("No longer a server:", facts.FormerServers),
@@ -238,6 +241,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Replicas that take over only by CLUSTER FAILOVER (nofailover):",
             WithAddresses(facts.ReplicasWithoutFailover)),
         RivalNote(members, facts) is null ? RescueNote(members, facts) : null,
+        facts is { Outage: not null, Unlinked: [_, ..] } && Down.Count + Silent.Count > 0
+            ? "If no replica takes over, run \"gossiplab diagnose\" with the logs: it names the repair." : null,
         Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id from CLUSTER NODES on every node:",
             facts.StaleIds),
     ];

@@ -135,6 +135,9 @@ public sealed record ClusterFacts
     /// <summary>The groups that answer, and believe only their own members alive; empty without such.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Sides { get; init; } = [];
 
+    /// <summary>The names of two members that miss each other while all others agree; empty without such.</summary>
+    public IReadOnlyList<string> CutLink { get; init; } = [];
+
     /// <summary>The names of the failed members that were removed by a command since.</summary>
     public IReadOnlyList<string> Forgotten { get; init; } = [];
 

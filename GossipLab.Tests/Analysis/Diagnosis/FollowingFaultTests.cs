@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -47,6 +48,52 @@ public sealed class FollowingFaultTests
         Of("redis-host-is-lost-with-two-logs").Notes,
         note => note.StartsWith("The primary at 10.0.0.1:6379 refused its replica n4 from 21:20:52 on")
             && note.EndsWith("Its id is ba9289fc or 69d09214."));
+
+    // The restarted n3 refutes in the same millisecond in which n4 marks it as failed.
+    [Fact]
+    public void A_verdict_that_a_refutation_has_overtaken_lists_nobody_as_failed() =>
+        Assert.Empty(Of("consul-refutation-overtakes-a-verdict").State!.Absent);
+
+    [Fact]
+    public void New_tags_of_a_restarted_member_end_its_suspicion() => Assert.DoesNotContain(
+        Of("consul-recovered-server-has-no-log").State!.Absent, one => one.Kind == Absence.Suspected);
+
+    [Fact]
+    public void Without_the_log_of_the_leader_a_new_server_may_replace_a_dead_one() => Assert.StartsWith(
+        "The new server n6 has joined since.",
+        Assert.Single(Of("consul-server-is-replaced-without-the-log-of-the-leader").Causes).Advice);
+
+    // n1 loses 40 % of the packets that it should get, and is the last to suspect somebody: n3.
+    [Fact]
+    public void A_few_failed_probes_point_at_the_member_that_they_have_in_common() => Assert.Contains(
+        "Each failed probe is from or to n1", Of("consul-leader-loses-some-packets").Summary);
+
+    [Fact]
+    public void The_rejection_of_a_member_whose_log_ends_is_only_last_seen()
+    {
+        var causes = Of("consul-rejected-copy-is-killed").Causes;
+
+        var rejection = Assert.Single(causes, cause => cause.Kind == FaultKind.Rejected);
+        Assert.NotNull(rejection.Period.LastSeen);
+        Assert.EndsWith("so it may have ended since.", rejection.Title);
+    }
+
+    // The replica copies from the restarted primary, takes over 11 ms later, and the primary continues from there.
+    [Fact]
+    public void A_takeover_right_after_a_copy_loses_no_writes() => Assert.DoesNotContain(
+        Of("valkey-replica-copies-just-before-its-election").Notes, note => note.Contains("are lost"));
+
+    [Fact]
+    public void A_primary_that_its_replica_reaches_after_a_restart_has_kept_its_address() => Assert.Contains(
+        "10.61.0.11:6379 (n1) refuses connections", Of("valkey-primary-ends-after-four-restarts").State?.Headline);
+
+    [Fact]
+    public void A_line_four_seconds_after_its_first_refusal_shows_that_a_primary_ran() => Assert.Contains(
+        "a firewall seems to reject them", Of("redis-firewall-rejects-new-connections").State?.Headline);
+
+    [Fact]
+    public void A_node_that_has_moved_without_being_met_can_give_clients_its_old_address() => Assert.Contains(
+        Of("redis-primary-returns-at-a-new-address").Notes, note => note.Contains("give clients the old address"));
 
     [Fact]
     public void A_node_that_already_refuses_commands_and_falls_silent_stood_still_or_was_cut_off() => Assert.Contains(

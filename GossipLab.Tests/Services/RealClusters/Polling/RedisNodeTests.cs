@@ -40,7 +40,7 @@ public sealed class RedisNodeTests
         nodes.Resume(3);
         await watch.UntilAsync(() => watch.Believe(ObservedBelief.Alive, names[3], names[..4]));
         await watch.UntilAsync(() => watch.Verdict is { Kind: VerdictKind.Down, Disputed: [], Notes: [_, _] });
-        Assert.StartsWith("Before you start a node", watch.Verdict.Notes[0]);
+        Assert.StartsWith("Before you start a node", watch.Verdict.Notes[^1]);
     }
 
     [Fact]

@@ -1,3 +1,5 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Operations.RealClusters.Polling;
 using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
@@ -39,6 +41,33 @@ public sealed class VerdictHintTests
         var verdict = ClusterVerdict.Of(members, new ClusterFacts { Outage = "n2 cannot serve.", Unlinked = ["n2"] });
 
         Assert.Equal("n2 cannot serve.", verdict.Notes[0]);
-        Assert.StartsWith("Before you start a node", verdict.Notes[^1]);
+        Assert.StartsWith("Before you start a node", verdict.Notes[^2]);
+        Assert.StartsWith("If no replica takes over", verdict.Notes[^1]);
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public void A_link_is_named_only_if_its_two_ends_miss_each_other(int secondDoubter, bool isNamed)
+    {
+        var cluster = new PolledCluster();
+        PolledMember[] all =
+            [.. Enumerable.Range(0, 4).Select(one => new PolledMember($"n{one}", $"h{one}:1", MemberState.Alive, 0))];
+        cluster.Add(all);
+        for (var observer = 0; observer < all.Length; observer++)
+        {
+            var view = all.ToArray();
+            if (observer == 0 || observer == secondDoubter)
+            {
+                var missed = observer == 0 ? 1 : 0;
+                view[missed] = view[missed] with { State = MemberState.Suspect };
+            }
+
+            cluster.OnAnswered(observer, new PollAnswer(null, view), default);
+        }
+
+        var (members, facts) = new MemberAssessor(cluster).Read(default);
+
+        Assert.Equal(isNamed, ClusterVerdict.Of(members, facts).Text.Contains("n0 and n1 miss each other"));
     }
 }
