@@ -76,7 +76,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
                 .Any(member => WasAway(facts, member, found.At)));
         return request is not { } failed ? null
             : $"A request of {facts.NameOf(failed.Author)} failed at {facts.TimeOf(failed.At)}, before the incidents "
-                + $"that last, so it may have a fault of its own: \"{facts.Log.Texts[failed.Line]}\".";
+                + $"that last, so there may be a further fault, at either end: \"{facts.Log.Texts[failed.Line]}\".";
 
         bool CanCause(LikelyCause incident, LogEvent failure) => incident.Period.From <= failure.At + Margin
             && !(incident.Period.Until < failure.At - MaxPause)
@@ -231,10 +231,10 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     private string NameTargets(LogFacts facts) =>
         Authors is [_] && Authors.SequenceEqual(Servers) ? "its own port" : facts.NamesOf(Servers);
 
-    // One list of each would read as if a server that is in both had failed to reach itself.
+    // One list of each would read as if each agent had failed at each server.
     private string NamePairs(LogFacts facts)
     {
-        if (Authors.Length is 1 or > MaxPairs || !Authors.Intersect(Servers).Any())
+        if (Authors.Length is 1 or > MaxPairs)
         {
             return $"{facts.NamesOf(Authors)} to {NameTargets(facts)}";
         }

@@ -6,6 +6,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class IgnoredFiles
 {
+    /// <summary>The lines that only a process with an append-only file writes.</summary>
+    public static readonly LogEventKind[] AppendFileSigns =
+        [LogEventKind.AppendFileWritten, LogEventKind.AppendFileLoaded, LogEventKind.AppendFileCreated];
+
     /// <summary>Says which files to copy before they are overwritten.</summary>
     public static IEnumerable<string> Describe(LogFacts facts)
     {
@@ -69,11 +73,9 @@ internal static class IgnoredFiles
 
     private static bool IgnoresAppendFile(LogFacts facts, LogEvent start)
     {
-        LogEventKind[] signs =
-            [LogEventKind.AppendFileWritten, LogEventKind.AppendFileLoaded, LogEventKind.AppendFileCreated];
         var previous = PreviousStartOf(facts, start);
-        return signs.Any(kind => Has(facts, start, kind, previous, start.At))
-            && !signs.Any(kind => Has(facts, start, kind, start.At, facts.End));
+        return AppendFileSigns.Any(kind => Has(facts, start, kind, previous, start.At))
+            && !AppendFileSigns.Any(kind => Has(facts, start, kind, start.At, facts.End));
     }
 
     private static bool Has(LogFacts facts, LogEvent start, LogEventKind kind, TimeSpan from, TimeSpan to) =>

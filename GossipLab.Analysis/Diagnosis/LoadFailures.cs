@@ -99,8 +99,8 @@ internal static class LoadFailures
                 + (from < first.At ? " It had been missed before that." : ""),
             Advice = $"The quoted line has the reason. Keep a copy of the file, and check it with {tool}. If the node "
                 + "is a replica of a running primary, or a replica has taken over, it can start without the file and "
-                + "copy the data. Otherwise restore a backup: a primary that starts empty makes its replicas drop "
-                + "their data.",
+                + "copy the data. Otherwise a replica that has the keys should take over. Restore a backup only "
+                + "without one: a primary that starts empty or with an older file makes its replicas drop their data.",
             IsStated = true,
             Period = new IncidentPeriod(from, restart?.At),
             For = [facts.Cite("It says so itself.", lines.Contains)],

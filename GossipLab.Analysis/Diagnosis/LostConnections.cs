@@ -93,6 +93,15 @@ internal sealed class LostConnections(LogFacts facts)
             || facts.Next(refusal.Author, LogEventKind.PrimaryLost, refusal.At - Moment)?.At <= refusal.At
         select outage.From - sign?.At).Max();
 
+    /// <summary>Tells where the last dead primaries ran that the answer can name only by their ids.</summary>
+    public IEnumerable<string> DescribeAddresses() =>
+        from outage in facts.AllOutages.Where(one => one.IsOpen).TakeLast(MaxCompared)
+        where LogName.IsNodeId(facts.NameOf(outage.Member)) && facts.Addresses.Of(outage.Member) is null
+        from refusal in new[] { FindRefusalOfSuccessor(outage) }.OfType<LogEvent>()
+        let address = ReplicationPeers.AddressIn(facts, refusal)
+        where address is not null
+        select $"{facts.NameOf(outage.Member)} was the primary of {facts.AuthorOf(refusal)}, at {address}.";
+
     /// <summary>Tells of each refusing primary that is one of several ids without a log and without a cause.</summary>
     /// <remarks>A lost machine takes several nodes with it, and their logs too.</remarks>
     public IEnumerable<string> DescribeUnnamed(List<LikelyCause> incidents)

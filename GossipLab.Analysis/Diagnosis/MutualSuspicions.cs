@@ -33,6 +33,21 @@ internal static class MutualSuspicions
             + "although that ran on. If they are still cut off from each other, its replication stalls, and a "
             + "failover would lose writes.").TakeLast(1);
 
+    /// <summary>Tells of primaries that lost the majority when just one other was missing, and was replaced.</summary>
+    /// <remarks>A failover needs three primaries, so that those have missed a further one.</remarks>
+    public static IEnumerable<string> DescribeLostMajority(LogFacts facts, List<LikelyCause> incidents) =>
+        from won in facts.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: false }).TakeLast(1)
+        let losses = facts.Within(won.At - Together, won.At)
+            .Where(found => found is { Kind: LogEventKind.LostMajority, IsInferred: false })
+            .Where(found => StaleReplicas.IsOfPrimary(facts, found)).DistinctBy(found => found.Author).ToList()
+        where losses.Count == 2
+        let near = incidents.FindAll(one => one.Period.From <= won.At && !(one.Period.Until < won.At - 3 * Together))
+        where near is [{ Kind: FaultKind.StoppedProcess, Members: [var dead] }]
+            && losses.TrueForAll(loss => loss.Author != dead && !facts.OutagesOf(loss.Author).Any())
+        select $"{facts.NamesOf([.. losses.Select(loss => loss.Author).Order()])} lost the majority at "
+            + $"{facts.TimeOf(losses[0].At)}, which one missing primary does not explain. Check the network between "
+            + "the two: a cut there leaves no other line, and may last.";
+
     private static bool IsSuspicion(LogEvent found) => found.Kind == LogEventKind.PossiblyFailing;
 
     private static bool MayExplain(LikelyCause incident, LogEvent suspicion) =>

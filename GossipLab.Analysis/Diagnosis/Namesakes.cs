@@ -32,9 +32,14 @@ internal static class Namesakes
     {
         var conflicts = log.Events.Where(found => found.Kind == LogEventKind.AddressConflict)
             .Select(found => found.Subject).Distinct().Take(MaxNamesakes).ToList();
+        foreach (var failed in FindFailedStarts(log, sources).Take(MaxNamesakes).ToList())
+        {
+            Rename(failed, log, sources, names, events);
+        }
+
         if (conflicts.Count == 0)
         {
-            return false;
+            return sources.Any(source => source.Namesake is not null);
         }
 
         var facts = new LogFacts(log);
@@ -44,7 +49,7 @@ internal static class Namesakes
                 .Where(source => source is { HasTimes: true, OwnNames: [_] }).MaxBy(source => source.First);
             if (latest is not null && IsSecondAgent(facts, member, latest))
             {
-                Rename(latest, sources, names, events);
+                Rename(latest, log, sources, names, events);
             }
         }
 
@@ -54,6 +59,16 @@ internal static class Namesakes
     /// <summary>Returns the start of another agent under the name of a member; null if none is known.</summary>
     public static Namesake? Of(ClusterLog log, int member) => log.Members.Select(other => other.Namesake)
         .FirstOrDefault(namesake => namesake?.Name == log.Members[member].Name);
+
+    // A process that cannot get its port meets nobody, so no conflict shows that it had the name of another agent.
+    private static IEnumerable<LogSource> FindFailedStarts(ClusterLog log, IReadOnlyList<LogSource> sources) =>
+        from failure in log.Events.Where(found => found.Kind == LogEventKind.StartFailed).DistinctBy(one => one.Author)
+        let own = log.Members[failure.Author].Sources.Select(index => sources[index]).ToList()
+        from part in own
+        where part is { HasTimes: true, OwnNames: [_] } && part.First <= failure.At && failure.At <= part.Last
+        where own.Exists(other => other.Path != part.Path)
+            && sources.Any(other => other.Path == part.Path && other.OwnNames is [var name] && name != part.OwnNames[0])
+        select part;
 
     private static bool IsSecondAgent(LogFacts facts, int member, LogSource source)
     {
@@ -88,11 +103,22 @@ internal static class Namesakes
     private static bool GetsNoAnswers(LogFacts facts, int member) => facts.By(member)
         .Where(found => found.Kind == LogEventKind.OnlyTcpAnswered).DistinctBy(found => found.Subject).Count() > 1;
 
+    // The member after which the file is named ran on that machine before.
+    private static bool HasAddressOfFile(ClusterLog log, LogSource source, NameTable names, List<LogEvent> events) =>
+        events.FirstOf(found => IsOwnJoin(found, source, names)) is { Address: >= 0 } own
+        && log.Members.Any(member => member.Name == source.Name && !member.HasFile
+            && member.Addresses.Contains(log.Addresses[own.Address]));
+
+    private static bool IsOwnJoin(LogEvent line, LogSource source, NameTable names) =>
+        line is { Kind: LogEventKind.Joined, Subject: >= 0 } && line.Author == source.Index
+        && names.Names[line.Subject] == source.OwnNames[0];
+
     private static void Rename(
-        LogSource source, IReadOnlyList<LogSource> sources, NameTable names, List<LogEvent> events)
+        LogSource source, ClusterLog log, IReadOnlyList<LogSource> sources, NameTable names, List<LogEvent> events)
     {
         var parts = sources.Where(one => one != source && one.Path == source.Path && one.HasTimes).ToList();
-        var isFree = !names.Contains(source.Name) && sources.Except(parts).Count(one => one.Name == source.Name) == 1;
+        var isFree = (!names.Contains(source.Name) || HasAddressOfFile(log, source, names, events))
+            && sources.Except(parts).Count(one => one.Name == source.Name) == 1;
         var name = parts.SelectMany(part => part.OwnNames).LastOrDefault() ?? (isFree ? source.Name : source.Path);
         var isUnique = sources.All(one => one.Path == source.Path || one.Name != source.Name);
         var number = names.Add(name);
@@ -107,8 +133,7 @@ internal static class Namesakes
         // It lists itself under the old name too, with its own address.
         foreach (ref var found in CollectionsMarshal.AsSpan(events))
         {
-            if (found is { Kind: LogEventKind.Joined, Subject: >= 0 } && found.Author == source.Index
-                && names.Names[found.Subject] == source.OwnNames[0])
+            if (IsOwnJoin(found, source, names))
             {
                 found = found with { Subject = number };
             }

@@ -52,8 +52,8 @@ internal static class StaleReplicas
         var isLossless = ReplicaCauses.IsHandover(facts, incident);
         return !isReplaced || isLossless || DataLosses.IsWarnedOf(facts, incident.From) ? incident : incident with
         {
-            Advice = AdviceSteps.Join("If its last writes matter, copy its files before it runs again: it then drops "
-                + "those that its successor did not get.", incident.Advice),
+            Advice = AdviceSteps.Join("If its last writes matter, copy its files before it runs again: it can then "
+                + "drop those that its successor did not get.", incident.Advice),
         };
     }
 
@@ -96,7 +96,33 @@ internal static class StaleReplicas
         select $"{name} had replaced {facts.NameOf(old.Member)} at {facts.TimeOf(won.At)}, so bring {name} back "
             + $"first: {facts.NameOf(old.Member)} lacks the later writes, and returns only as its "
             + "replica. It then drops its own keys, even if its primary has none. So copy the data files of both "
-            + "before, and if one only hangs, wake it and run SAVE there before you start the other.").Take(MaxTold);
+            + "before, and if one only hangs, wake it and run SAVE there before you start the other."
+            + DescribeOlderSnapshot(facts, successor.Member, old.Member)).Take(MaxTold);
+
+    // A shutdown saves the keys, and a kill leaves the last snapshot, which by default can be an hour old.
+    private static string DescribeOlderSnapshot(LogFacts facts, int successor, int old)
+    {
+        if (facts.Log.Saves.LastOf(line => line.Kind == LogEventKind.Saved && line.Author == old) is not { } save
+            || facts.Log.Saves.Any(line => line.Kind == LogEventKind.Saved && line.Author == successor
+                && line.At >= save.At)
+            || facts.Next(successor, LogEventKind.LoadedKeys, save.At) is not null
+            || IgnoredFiles.AppendFileSigns.SelectMany(facts.Log.Side.Of).Any(line => line.Author == successor))
+        {
+            return "";
+        }
+
+        // A primary that has restarted empty saves that too.
+        if (facts.Restarts.Any(start => start.Author == old
+            && facts.Next(successor, LogEventKind.Synchronized, start.At) is null))
+        {
+            return "";
+        }
+
+        var name = facts.NameOf(successor);
+        return $" {facts.NameOf(old)} saved a snapshot at {facts.TimeOf(save.At)}, and no known line shows a later one "
+            + $"of {name}. If {name} has ended and has no append-only file, it returns with older keys or none: put "
+            + $"a copy of the snapshot of {facts.NameOf(old)} in place of its own before you start it.";
+    }
 
     // In a tail, no line ties the address of the old primary to a log. But its flag has started the election.
     private static int? FindFlaggedBefore(LogFacts facts, LogEvent won) => facts

@@ -95,6 +95,41 @@ public sealed class FollowingFaultTests
     public void A_node_that_has_moved_without_being_met_can_give_clients_its_old_address() => Assert.Contains(
         Of("redis-primary-returns-at-a-new-address").Notes, note => note.Contains("give clients the old address"));
 
+    // The old process of n4 is still leaving when a new one is started there, by mistake as n5.
+    [Fact]
+    public void A_failed_start_under_the_name_of_another_member_does_not_end_that_one() =>
+        Assert.DoesNotContain("n5", Of("consul-start-under-another-name-fails").State?.Headline);
+
+    // The file n4.log has only an agent that ran as n5 at the address of n4.
+    [Fact]
+    public void An_agent_with_a_wrong_name_is_the_member_whose_file_and_address_it_has() => Assert.Equal(
+        Absence.Left, Assert.Single(Of("consul-host-returns-under-a-name-that-is-taken").State!.Absent).Kind);
+
+    [Fact]
+    public void Agents_that_have_failed_at_different_servers_are_each_named_with_their_own() => Assert.Contains(
+        Of("consul-one-of-two-rejecting-servers-is-repaired").Interruptions,
+        one => one.Text.StartsWith("Requests of n1 and n4 to n3, and of n5 to n2 failed"));
+
+    // Started first with its own empty snapshot, n6 emptied the shard. With that of n2, all keys were back.
+    [Fact]
+    public void A_killed_successor_is_to_get_the_newer_snapshot_of_the_primary_that_it_replaced() => Assert.Contains(
+        Of("redis-successor-is-killed-without-a-snapshot").Notes,
+        note => note.EndsWith("put a copy of the snapshot of n2 in place of its own before you start it."));
+
+    [Fact]
+    public void A_replica_with_the_keys_comes_before_a_backup_if_the_primary_has_a_damaged_file() => Assert.Contains(
+        "a replica that has the keys should take over. Restore a backup only without one",
+        Of("redis-damaged-file-beside-a-complete-replica").Causes[0].Advice);
+
+    [Fact]
+    public void A_dead_primary_that_has_only_an_id_is_told_with_its_address() => Assert.Contains(
+        "651383ab was the primary of n5, at 10.61.0.21:6379.",
+        Of("redis-moved-primary-is-killed-and-has-no-log").Notes);
+
+    [Fact]
+    public void Two_primaries_that_lose_the_majority_beside_one_kill_have_missed_each_other() => Assert.Contains(
+        Of("valkey-link-cut-then-kill").Notes, note => note.Contains("which one missing primary does not explain"));
+
     [Fact]
     public void A_node_that_already_refuses_commands_and_falls_silent_stood_still_or_was_cut_off() => Assert.Contains(
         Of("redis-frozen-while-it-refuses-commands").Incidents,
