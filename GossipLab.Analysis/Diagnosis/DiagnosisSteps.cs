@@ -247,6 +247,7 @@ internal static class DiagnosisSteps
     [
         .. Consistency.DescribeMissingLeader(facts, state, faults),
         .. OwnFaults.Describe(facts, state, isLasting: false),
+        .. FailedStores.DescribeUnlogged(facts, faults),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
         .. UnseenPromotions.Describe(facts),
         .. OpenQuestions.DescribeBesideRemoval(facts, faults),

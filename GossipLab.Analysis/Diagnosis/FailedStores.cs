@@ -18,6 +18,20 @@ internal static class FailedStores
 
     private static readonly PhraseSearch NoSpace = new(["no space left on device", "disk quota exceeded"]);
 
+    /// <summary>Tells of further servers without a log that still reject entries, as those with the fault do.</summary>
+    public static IEnumerable<string> DescribeUnlogged(LogFacts facts, List<LikelyCause> causes)
+    {
+        var rejections = facts.Log.Side.Of(LogEventKind.FollowerEmpty)
+            .Where(found => facts.End - found.At <= MaxRetries).ToLookup(found => found.Subject);
+        var unlogged = FindLasting(causes).Count == 0 ? [] : facts.Servers.FindAll(server =>
+            !facts.Log.Members[server].HasLog && rejections[server].Count() > 1);
+        if (unlogged.Count > 0)
+        {
+            yield return $"The leader's entries are also rejected by {facts.NamesOf(unlogged)}, whose log is missing. "
+                + "Check the disk there too: writes hang unless most servers can store them.";
+        }
+    }
+
     /// <summary>Returns an incident for each time in which a server reports that.</summary>
     public static IEnumerable<LikelyCause> Find(LogFacts facts) => facts.Log.StoreErrors
         .GroupBy(found => found.Author).SelectMany(own => LogFacts.Split(own, MaxPause))

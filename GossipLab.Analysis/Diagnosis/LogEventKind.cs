@@ -441,7 +441,7 @@ public enum LogEventKind
     /// <summary>The author, a primary, has sent a whole copy to a replica.</summary>
     CopySent,
 
-    /// <summary>The author, a leader, finds that a follower has no entries of Raft at all.</summary>
+    /// <summary>The author, a leader, finds that the subject has no entries of Raft at all.</summary>
     FollowerEmpty,
 
     /// <summary>The author, a primary that shuts down, asks a replica that has all its writes to take over.</summary>

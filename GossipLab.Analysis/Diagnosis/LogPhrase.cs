@@ -45,6 +45,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         "certificate verify failed", "tlsv1 alert", "tlsv13 alert", "sslv3 alert", "tls alert", "wrong version number",
     ]);
 
+    private static readonly PhraseSearch NoFiles = new(["socket: too many open files"]);
     private static readonly PhraseSearch Reading = new(["read tcp"]);
     private static readonly PhraseSearch Writing = new(["write tcp"]);
 
@@ -106,7 +107,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     {
         var text = line[(start + Text.Length)..];
         var kind = FindKind(line[start..], text);
-        var form = kind == LogEventKind.SendRefused ? SubjectForm.Author : Form;
+        var form = kind is LogEventKind.SendRefused or LogEventKind.OutOfFiles ? SubjectForm.Author : Form;
         var subject = form switch
         {
             SubjectForm.Author => default,
@@ -206,6 +207,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     {
         _ when AllKeyErrors.IsIn(text) => LogEventKind.KeyMismatch,
         _ when Refused.IsIn(text) => LogEventKind.ConnectionRefused,
+        _ when Dialing.IsIn(text) && NoFiles.IsIn(text) => LogEventKind.OutOfFiles,
         _ when Dialing.IsIn(text) => LocalLimits.IsIn(text) ? null : LogEventKind.ConnectionTimeout,
 
         // Another protocol answers.

@@ -33,7 +33,10 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         }
 
         // A server that has returned without its vote tells of that only after some failed elections.
-        var returned = facts.Servers.Where(server => WasRemovedBefore(facts, server) && WasEverRemoved(facts, server));
+        var clients = causes.Where(cause => cause is { Kind: FaultKind.DemotedServer, Period.Until: null })
+            .SelectMany(cause => cause.Members).Intersect(facts.Servers);
+        var returned = facts.Servers.Where(server => WasRemovedBefore(facts, server) && WasEverRemoved(facts, server))
+            .Union(clients);
         return FindByMissingServers(facts, causes, state, returned: []) ?? FindByFailedStores(facts, causes, state)
             ?? FindByFailedElections(facts, causes, state) ?? FindByEndedServers(facts, state)
             ?? FindByMissingServers(facts, causes, state, [.. returned]);
@@ -70,7 +73,13 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     public static bool WasRemovedBefore(LogFacts facts, int server) =>
         FindStart(facts) is { } lost && (WasRemovedBy(facts, server, lost - MaxRemoval)
             || (WasRemovedBy(facts, server, lost) && HasBegunRemoval(facts, server, lost))
-            || IsOutsideLastList(facts, server, lost));
+            || IsOutsideLastList(facts, server, lost))
+        && !WasLastToLeave(facts, server);
+
+    // The last voter leaves the gossip, but cannot remove itself from Raft.
+    private static bool WasLastToLeave(LogFacts facts, int server) => facts.About(server)
+        .LastOf(found => found is { Kind: LogEventKind.Left, IsSecondPool: false }) is { IsForced: false } leave
+        && facts.Servers.TrueForAll(other => other == server || WasRemovedBy(facts, other, leave.At - Moment));
 
     /// <summary>Returns whether the last removal before a time lists the voters without a server.</summary>
     /// <remarks>The gossip can lack that server, or know it under a new ID.</remarks>

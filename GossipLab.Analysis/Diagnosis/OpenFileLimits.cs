@@ -20,7 +20,7 @@ internal static class OpenFileLimits
         var restart = facts.Next(member, LogEventKind.Started, last);
         return new LikelyCause(FaultKind.OpenFileLimit, [member])
         {
-            Title = $"{facts.NameOf(member)} ran out of file descriptors, and could not accept connections.",
+            Title = $"{facts.NameOf(member)} ran out of file descriptors, and could not accept or open connections.",
             Advice = "Raise its limit of open files (LimitNOFILE, ulimit -n), and look what holds them open "
                 + "(ls /proc/PID/fd).",
             IsStated = true,

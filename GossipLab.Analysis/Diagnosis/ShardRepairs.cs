@@ -15,7 +15,7 @@ internal static class ShardRepairs
     // The keys can be only in the memory of a replica that runs, and of which no line tells.
     // SAVE on an empty one would overwrite a file that has them.
     private const string Rescue = "First copy the data files of the whole shard. Then run SAVE on its replicas, and "
-        + "keep that file too: a primary that returns without keys empties them.";
+        + "keep that file too: a primary that returns empty, or with an old snapshot, makes them drop the rest.";
 
     private const string Restart = "Then start what is down, first a primary that has its data.\n"
         + "Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica of it that has the keys "
@@ -78,9 +78,17 @@ internal static class ShardRepairs
             return causes;
         }
 
-        var rescue = Rescue + NameReplicas(facts, [.. ends.SelectMany(end => end.Members).Where(IsUnreplacedPrimary)]);
+        int[] primaries = [.. ends.SelectMany(end => end.Members).Where(IsUnreplacedPrimary).Distinct().Order()];
+        var ahead = FindReplicasAhead(facts, primaries, state);
+        var command = withoutMajority is null ? "FORCE" : "TAKEOVER";
+        var rescue = Rescue + NameReplicas(facts, primaries) + AdvisePromotion(facts, ahead, command);
         var saving = withoutMajority is null ? rescue : $"{NoMajority} {rescue}";
         var starting = withoutMajority is null ? Restart : RestoreMajority;
+        if (ahead.Count > 0 && ends.SelectMany(end => end.Members).All(ahead.ContainsKey))
+        {
+            starting = "Then start what is down, or wake it if it only hangs.";
+        }
+
         if (facts.Survivors.Count > 0)
         {
             saving = AdviceSteps.Join("First save the keys of a replica that is away, as the note says.", saving);
@@ -107,6 +115,44 @@ internal static class ShardRepairs
         bool IsUnreplacedPrimary(int member) => ReplicaCauses.IsPrimary(facts, member)
             && state.Absent.Any(one => one.Member == member && one.Kind == Absence.Down
                 && !StaleReplicas.HasSuccessor(facts, one));
+    }
+
+    // A replica that had 969 keys was left with the 301 of the snapshot of its primary (Valkey 9.1.0).
+    private static Dictionary<int, int> FindReplicasAhead(LogFacts facts, int[] primaries, EndState state) => (
+        from primary in primaries
+        where HasOnlySnapshot(facts, primary)
+        from replica in facts.Authors.Except(state.Absent.Select(one => one.Member))
+            .Where(one => HasFollowedToEnd(facts, one, primary)).Take(1)
+        select (primary, replica)).ToDictionary();
+
+    private static string AdvisePromotion(LogFacts facts, Dictionary<int, int> replicaByPrimary, string command)
+    {
+        if (replicaByPrimary.Count == 0)
+        {
+            return "";
+        }
+
+        var ended = facts.NamesOf([.. replicaByPrimary.Keys.Order()]);
+        var replicas = facts.NamesOf([.. replicaByPrimary.Values.Order()]);
+        return $"\nDo not start {ended} yet: without a shutdown or an append-only file, a primary has only its last "
+            + $"snapshot. If the process has ended, and INFO keyspace shows the keys on {replicas}, first run CLUSTER "
+            + $"FAILOVER {command} there.";
+    }
+
+    // Only the lines of its start rule out an append-only file.
+    private static bool HasOnlySnapshot(LogFacts facts, int primary) =>
+        facts.By(primary).LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Started }
+        && !IgnoredFiles.AppendFileSigns.SelectMany(facts.Log.Side.Of).Any(line => line.Author == primary);
+
+    // Its connection lasted until after the last line of the primary, and so after the last snapshot of that one.
+    private static bool HasFollowedToEnd(LogFacts facts, int replica, int primary)
+    {
+        var last = facts.By(replica)
+            .LastOf(found => DataLosses.IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost);
+        return last is { Kind: LogEventKind.PrimaryLost } loss
+            && ShardMembers.FindPrimaryAtEnd(facts, replica) == primary
+            && !ReplicationPeers.IsDropped(facts.Log, loss) && LastCopies.HasGotKeys(facts, replica)
+            && facts.Log.Members[primary].Last <= loss.At + ReplicationPeers.Closing;
     }
 
     // Returns a space and a sentence, or nothing if no log names one of these primaries.

@@ -101,8 +101,11 @@ internal static class ConsulLog
             // Without the quote, it can be the error of a server that has passed the request on.
             OfAddress("\"rpc error getting client: failed to get conn: dial", LogEventKind.RequestTimeout),
             OfAuthor("rpc error making call: EOF", LogEventKind.RequestStalled),
-            OfAuthor("rejected, sending older logs", LogEventKind.FollowerEmpty)
-                with { Condition = rest => rest.TrimEnd().EndsWith(" next=1", StringComparison.Ordinal) },
+            OfAddress("rejected, sending older logs", LogEventKind.FollowerEmpty) with
+            {
+                Condition = rest => rest.TrimEnd().EndsWith(" next=1", StringComparison.Ordinal),
+                Read = ReadPeer,
+            },
             OfAuthor("lead thread didn't get connection", LogEventKind.RequestStalled),
             OfAuthor("error getting server health", LogEventKind.RequestStalled)
                 with { Condition = text => text.Contains("deadline exceeded", StringComparison.Ordinal) },

@@ -266,9 +266,11 @@ internal static class RedisLog
         [FaultKind.WrongAddress] = "Check cluster-announce-ip, cluster-announce-port and cluster-announce-bus-port of "
             + "that node. All nodes and clients must reach them.",
         [FaultKind.OldAddresses] = "The addresses in nodes.conf are out of date. CLUSTER NODES on a node that "
-            + "restarted shows whom it misses. Run CLUSTER MEET there with the new address of each of those. Then "
-            + "check master_link_status on each replica.",
-        [FaultKind.FailoverBlocked] = "Bring the primary back if it is still down and has its data: an empty one makes "
+            + "restarted shows whom it misses. Run CLUSTER MEET there with the new address of each of those, and "
+            + "once the other way: a node learns its own new address only when it is met. Then check "
+            + "master_link_status on each replica.",
+        [FaultKind.FailoverBlocked] = "Bring the primary back if it is still down and has all its data, as after a "
+            + "shutdown or with appendonly: an empty one, or one with an old snapshot, makes "
             + "the replica drop its keys. If it runs behind a cut, repair that: it can have the only copy of the last "
             + "writes.\nOtherwise run CLUSTER FAILOVER FORCE on the replica if INFO keyspace shows the keys. An empty "
             + "one is the last resort. That needs the votes of a majority of the primaries: if it cannot get them, use "

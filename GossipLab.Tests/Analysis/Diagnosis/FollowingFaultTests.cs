@@ -130,6 +130,49 @@ public sealed class FollowingFaultTests
     public void Two_primaries_that_lose_the_majority_beside_one_kill_have_missed_each_other() => Assert.Contains(
         Of("valkey-link-cut-then-kill").Notes, note => note.Contains("which one missing primary does not explain"));
 
+    // The start of n1 left 301 of 969 keys. After a takeover first, all were there.
+    [Fact]
+    public void A_replica_is_promoted_before_its_killed_primary_starts_from_a_snapshot()
+    {
+        var steps = Of("valkey-two-primaries-are-killed-after-a-snapshot").Causes[0].Steps;
+
+        Assert.StartsWith("Do not start n1 and n2 yet", steps[1]);
+        Assert.EndsWith("on n4 and n5, first run CLUSTER FAILOVER TAKEOVER there.", steps[1]);
+        Assert.StartsWith("Then start what is down", steps[2]);
+    }
+
+    [Fact]
+    public void A_primary_with_an_append_only_file_is_not_said_to_have_only_a_snapshot() => Assert.DoesNotContain(
+        "Do not start", Of("redis-damaged-file-beside-a-complete-replica").Causes[0].Advice);
+
+    // n2, n3 and n1 leave in turn, and the first two return. The start of n1 then gave a leader within 7 s.
+    [Fact]
+    public void The_last_voter_is_not_removed_by_its_leave()
+    {
+        var advice = Of("consul-last-voter-leaves-and-has-no-log").Incidents.Select(one => one.Advice).ToList();
+
+        Assert.DoesNotContain(advice, one => one.Contains("has removed it from the voters"));
+        Assert.Contains(advice, one => one.Contains("Start each server that is down"));
+    }
+
+    // n1, n3 and n4 fail and are removed in turn. n1 and n3 return, and ask n4 for its vote by their old lists.
+    [Fact]
+    public void A_removed_server_is_no_voter_although_other_removed_ones_ask_it() => Assert.Contains(
+        Of("consul-removed-servers-ask-a-removed-one").Incidents,
+        one => one.Advice.Contains("has removed it from the voters"));
+
+    [Fact]
+    public void A_server_that_runs_as_a_client_does_not_count_for_the_quorum() => Assert.StartsWith(
+        "The servers have lost their quorum", Of("consul-leader-freezes-beside-a-former-server").State?.Headline);
+
+    [Fact]
+    public void A_second_server_that_rejects_entries_is_named_without_its_log() => Assert.Contains(
+        Of("consul-two-full-disks-and-one-log").Notes, note => note.Contains("also rejected by n1"));
+
+    [Fact]
+    public void A_connection_that_gets_no_socket_is_a_fault_of_the_member_that_opens_it() => Assert.StartsWith(
+        "n2 ran out of file descriptors", Assert.Single(Of("consul-leader-gets-no-socket").Causes).Title);
+
     [Fact]
     public void A_node_that_already_refuses_commands_and_falls_silent_stood_still_or_was_cut_off() => Assert.Contains(
         Of("redis-frozen-while-it-refuses-commands").Incidents,
