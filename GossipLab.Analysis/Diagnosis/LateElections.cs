@@ -177,7 +177,7 @@ internal sealed class LateElections
         var member = _log.Members[winner];
         var since = member.FindSilenceBefore(at) is { } gap && gap.To > at ? gap.From : member.Last;
         return since is { } last && at - last > Ending
-            && Listings.Of(winner, last, at + Moment).LastOrNull() is { IsFailure: true };
+            && Listings.Of(winner, last, at + Ending).LastOrNull() is { IsFailure: true };
     }
 
     // Its side can elect a server that the others have lost. A leader that steps down for it has just returned.

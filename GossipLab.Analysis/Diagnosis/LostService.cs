@@ -332,6 +332,13 @@ internal static class LostService
             return false;
         }
 
+        // A winner that is missed from before the report on has won an earlier election.
+        if (ends.SelectMany(end => end.Outages).Any(outage => outage.IsOpen && outage.From < won.At
+            && facts.NameOf(outage.Member) == LateElections.NameOfWinner(facts.Log, won)))
+        {
+            return false;
+        }
+
         // Those that a leader had removed before did not count in that election.
         var voters = facts.Servers.Where(server => !(FindRemoval(facts, server) < won.At)).ToList();
         var lastEnd = ends.SelectMany(end => end.Outages).Max(outage => (TimeSpan?)outage.From);

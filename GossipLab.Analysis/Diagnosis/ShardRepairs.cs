@@ -8,16 +8,21 @@ internal static class ShardRepairs
 
     private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
 
+    // Logs can lack a dead primary, or the lines that tell how it saves its data.
+    private const string OnlySnapshot = "A primary that was killed without appendonly has only its last snapshot, if "
+        + "any: start it only after a failover, unless its replica has even older keys.";
+
     private const string RestoreMajority = "Then wake the primaries that only hang, and start those that have their "
-        + "data.\nFor one that is lost for good, run CLUSTER FAILOVER TAKEOVER on a replica on which INFO keyspace "
-        + "shows the keys.";
+        + $"data. {OnlySnapshot}\nFor such a one, and for one that is lost for good, run CLUSTER FAILOVER TAKEOVER "
+        + "on a replica on which INFO keyspace shows the keys.";
 
     // The keys can be only in the memory of a replica that runs, and of which no line tells.
     // SAVE on an empty one would overwrite a file that has them.
     private const string Rescue = "First copy the data files of the whole shard. Then run SAVE on its replicas, and "
         + "keep that file too: a primary that returns empty, or with an old snapshot, makes them drop the rest.";
 
-    private const string Restart = "Then start what is down, first a primary that has its data.\n"
+    private const string Restart = $"Then start what is down, first a primary that has its data. {OnlySnapshot} "
+        + "For the next step, its data counts as lost.\n"
         + "Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica of it that has the keys "
         + "(INFO keyspace), if there is one: it can lack the last writes, and the primary then drops them. If most "
         + "primaries are away, FORCE gets no votes, and only TAKEOVER works.";
@@ -84,11 +89,6 @@ internal static class ShardRepairs
         var rescue = Rescue + NameReplicas(facts, primaries) + AdvisePromotion(facts, ahead, command);
         var saving = withoutMajority is null ? rescue : $"{NoMajority} {rescue}";
         var starting = withoutMajority is null ? Restart : RestoreMajority;
-        if (ahead.Count > 0 && ends.SelectMany(end => end.Members).All(ahead.ContainsKey))
-        {
-            starting = "Then start what is down, or wake it if it only hangs.";
-        }
-
         if (facts.Survivors.Count > 0)
         {
             saving = AdviceSteps.Join("First save the keys of a replica that is away, as the note says.", saving);

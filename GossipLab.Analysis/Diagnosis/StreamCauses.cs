@@ -66,16 +66,17 @@ internal static class StreamCauses
             return null;
         }
 
+        var hasLog = facts.Log.Members[member].HasLog;
         var past = $"Large packets from or to {facts.NameOf(member)} seem to have been lost: connections "
             + "were made, but the exchange of member lists stalled.";
         return Describe(facts, failures, past, new LikelyCause(FaultKind.LargePackets, [member])
         {
             Title = $"Large packets from or to {facts.NameOf(member)} seem to be lost: connections are made, "
-                + "but the exchange of member lists stalls.",
-            Advice = "Compare the MTU of its interface with that of the path, which tunnels and overlay networks "
-                + "lower: ping -M do -s 1400. Allow the ICMP message \"fragmentation needed\"."
-                + (facts.Log.Members[member].HasLog ? "" : $" But first add the log of {facts.NameOf(member)}: a "
-                    + "member that is out of file descriptors causes the same lines."),
+                + "but the exchange of member lists stalls."
+                + (hasLog ? "" : " A member that is out of file descriptors causes the same lines."),
+            Advice = (hasLog ? "" : $"Add the log of {facts.NameOf(member)}, and look for \"too many open files\".\n")
+                + "Compare the MTU of its interface with that of the path, which tunnels and overlay networks "
+                + "lower: ping -M do -s 1400. Allow the ICMP message \"fragmentation needed\".",
             Against = [new LogEvidence("A proxy that accepts connections in its place causes the same lines.", [])],
         });
     }

@@ -138,8 +138,24 @@ public sealed class FollowingFaultTests
 
         Assert.StartsWith("Do not start n1 and n2 yet", steps[1]);
         Assert.EndsWith("on n4 and n5, first run CLUSTER FAILOVER TAKEOVER there.", steps[1]);
-        Assert.StartsWith("Then start what is down", steps[2]);
+        Assert.StartsWith("Then wake", steps[2]);
     }
+
+    // The start of n1, whose log is missing, emptied its replica.
+    [Fact]
+    public void The_step_that_starts_primaries_also_protects_one_without_a_log() => Assert.Contains(
+        Of("redis-two-primaries-are-killed-and-one-has-no-log").Causes.SelectMany(cause => cause.Steps),
+        step => step.StartsWith("Then ") && step.Contains("start it only after a failover"));
+
+    // All servers are killed 18 s after the election of n1, which n5 reports another 13 s later.
+    [Fact]
+    public void A_late_report_of_an_election_does_not_forbid_the_start_of_the_servers() => Assert.StartsWith(
+        "Start each server that is down, with its data",
+        Assert.Single(Of("consul-client-reports-an-election-after-a-power-loss").Causes).Advice);
+
+    [Fact]
+    public void Without_its_log_a_stalled_member_can_also_be_out_of_files() => Assert.Contains(
+        Of("consul-stalled-leader-has-no-log").Causes, cause => cause.Title.Contains("out of file descriptors"));
 
     [Fact]
     public void A_primary_with_an_append_only_file_is_not_said_to_have_only_a_snapshot() => Assert.DoesNotContain(
