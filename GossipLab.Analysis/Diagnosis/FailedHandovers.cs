@@ -56,9 +56,10 @@ internal static class FailedHandovers
     public static IEnumerable<string> DescribeLags(LogFacts facts) => (
         from lag in FindLastingLags(facts)
         let slots = WasReplacedBefore(facts, lag) ? "" : " Its slots take no requests until it is back or replaced."
-        select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica was behind, by "
-            + $"writes or only by pings.{slots} Copy its files before you start it: after a failover it drops such "
-            + "writes.").Take(MaxTold);
+        let extent = lag.Number is null ? "by writes or only by pings" : "by more than pings: it lacks writes"
+        select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica was behind, "
+            + $"{extent}.{slots} Copy its files before you start it: after a failover it drops such writes.")
+        .Take(MaxTold);
 
     /// <summary>Returns whether the log of a primary ends while its shutdown waits for a replica.</summary>
     public static bool IsAwaitingReplicas(LogFacts facts, int member) => facts.Log.Side.Of(LogEventKind.ReplicasAwaited)

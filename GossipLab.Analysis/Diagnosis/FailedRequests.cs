@@ -430,9 +430,18 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
     // Others miss it, or it starts or ends at about that time.
     private static bool WasAway(LogFacts facts, int member, TimeSpan at) =>
-        facts.OutagesOf(member).Any(outage => Covers(outage, at)) || StartsOrEnds(facts, member, at)
+        facts.OutagesOf(member).Any(outage => Covers(outage, at) && !IsOfSmallerSide(facts, outage))
+        || StartsOrEnds(facts, member, at)
         || facts.About(member, TimeSpan.MinValue, at).LastOf(found => !found.IsSecondPool
             && found.Kind is LogEventKind.Left or LogEventKind.Joined)?.Kind == LogEventKind.Left;
+
+    // Those that are cut off miss all others, which says nothing about the way between these.
+    private static bool IsOfSmallerSide(LogFacts facts, LogOutage outage)
+    {
+        var witnesses = outage.Accusers.Union(outage.Listers).ToList();
+        return witnesses.Count > 0 && witnesses.TrueForAll(witness => facts.OutagesOf(witness).Any(own =>
+            Covers(own, outage.From) && own.Listers.Count > witnesses.Count && own.Listers.Contains(outage.Member)));
+    }
 
     // No line need end a suspicion, so the next sign of life can come minutes after it.
     private static bool Covers(LogOutage outage, TimeSpan at)

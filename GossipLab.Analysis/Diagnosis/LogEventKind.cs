@@ -381,7 +381,7 @@ public enum LogEventKind
     /// <summary>A failover that somebody asked for was not completed in time.</summary>
     FailoverTimedOut,
 
-    /// <summary>The author ends, although its replica at the address has not confirmed all writes.</summary>
+    /// <summary>The author ends ahead of its replica at the address; the number is 1 if by more than pings.</summary>
     ReplicaLagging,
 
     /// <summary>The author ends, and has compared the offsets of its connected replicas with its own.</summary>

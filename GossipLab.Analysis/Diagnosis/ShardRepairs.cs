@@ -10,7 +10,7 @@ internal static class ShardRepairs
 
     // Logs can lack a dead primary, or the lines that tell how it saves its data.
     private const string OnlySnapshot = "A primary that was killed without appendonly has only its last snapshot, if "
-        + "any: start it only after a failover, unless its replica has even older keys.";
+        + "any. If its replica runs and has newer keys than that, start it only after a failover.";
 
     private const string RestoreMajority = "Then wake the primaries that only hang, and start those that have their "
         + $"data. {OnlySnapshot}\nFor such a one, and for one that is lost for good, run CLUSTER FAILOVER TAKEOVER "
@@ -22,7 +22,7 @@ internal static class ShardRepairs
         + "keep that file too: a primary that returns empty, or with an old snapshot, makes them drop the rest.";
 
     private const string Restart = $"Then start what is down, first a primary that has its data. {OnlySnapshot} "
-        + "For the next step, its data counts as lost.\n"
+        + "For the next step, its data then counts as lost.\n"
         + "Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica of it that has the keys "
         + "(INFO keyspace), if there is one: it can lack the last writes, and the primary then drops them. If most "
         + "primaries are away, FORCE gets no votes, and only TAKEOVER works.";
@@ -87,6 +87,8 @@ internal static class ShardRepairs
         var ahead = FindReplicasAhead(facts, primaries, state);
         var command = withoutMajority is null ? "FORCE" : "TAKEOVER";
         var rescue = Rescue + NameReplicas(facts, primaries) + AdvisePromotion(facts, ahead, command);
+        rescue += string.Concat(Succession.Find(facts, state).Select(one => one.AdviseOnSnapshot(facts))
+            .OfType<string>().Select(step => $"\n{step}"));
         var saving = withoutMajority is null ? rescue : $"{NoMajority} {rescue}";
         var starting = withoutMajority is null ? Restart : RestoreMajority;
         if (facts.Survivors.Count > 0)

@@ -81,54 +81,6 @@ internal static class StaleReplicas
             + $"keys; otherwise those can be newer. It drops its copy if {facts.NameOf(shard.Primary)} is started "
             + "without its keys: copy and check the data files before you restart either.";
 
-    /// <summary>Says which of two missing primaries of one shard has the later writes.</summary>
-    /// <remarks>With Redis 8.8.0 and Valkey 9.1.0, the old primary alone did not end the outage.</remarks>
-    public static IEnumerable<string> DescribeSuccessions(LogFacts facts, EndState state) => (
-        from successor in state.Absent
-        where successor.Kind is Absence.Down or Absence.Left
-        from won in facts.By(successor.Member).Where(found => found.Kind == LogEventKind.Promoted).TakeLast(1)
-        where ReplicaCauses.IsPrimary(facts, successor.Member) && !HasSuccessor(facts, successor)
-        where state.MayLackMembers || LostService.HasNoSequel(facts, successor)
-        let followed = FindReplaced(facts, won) ?? FindFlaggedBefore(facts, won)
-        from old in state.Absent
-        where old.Member == followed && old.Kind is Absence.Down or Absence.Left && old.Since.At <= won.At
-        let name = facts.NameOf(successor.Member)
-        select $"{name} had replaced {facts.NameOf(old.Member)} at {facts.TimeOf(won.At)}, so bring {name} back "
-            + $"first: {facts.NameOf(old.Member)} lacks the later writes, and returns only as its "
-            + "replica. It then drops its own keys, even if its primary has none. So copy the data files of both "
-            + "before, and if one only hangs, wake it and run SAVE there before you start the other."
-            + DescribeOlderSnapshot(facts, successor.Member, old.Member)).Take(MaxTold);
-
-    // A shutdown saves the keys, and a kill leaves the last snapshot, which by default can be an hour old.
-    private static string DescribeOlderSnapshot(LogFacts facts, int successor, int old)
-    {
-        if (facts.Log.Saves.LastOf(line => line.Kind == LogEventKind.Saved && line.Author == old) is not { } save
-            || facts.Log.Saves.Any(line => line.Kind == LogEventKind.Saved && line.Author == successor
-                && line.At >= save.At)
-            || facts.Next(successor, LogEventKind.LoadedKeys, save.At) is not null
-            || IgnoredFiles.AppendFileSigns.SelectMany(facts.Log.Side.Of).Any(line => line.Author == successor))
-        {
-            return "";
-        }
-
-        // A primary that has restarted empty saves that too.
-        if (facts.Restarts.Any(start => start.Author == old
-            && facts.Next(successor, LogEventKind.Synchronized, start.At) is null))
-        {
-            return "";
-        }
-
-        var name = facts.NameOf(successor);
-        return $" {facts.NameOf(old)} saved a snapshot at {facts.TimeOf(save.At)}, and no known line shows a later one "
-            + $"of {name}. If {name} has ended and has no append-only file, it returns with older keys or none: put "
-            + $"a copy of the snapshot of {facts.NameOf(old)} in place of its own before you start it.";
-    }
-
-    // In a tail, no line ties the address of the old primary to a log. But its flag has started the election.
-    private static int? FindFlaggedBefore(LogFacts facts, LogEvent won) => facts
-        .By(won.Author, won.At - 3 * Moment, won.At).Where(found => found.IsFailure)
-        .Select(found => found.Subject).Distinct().ToList() is [var only] ? only : null;
-
     private static IEnumerable<(int Replica, int Primary)> FindLostShards(LogFacts facts, EndState state) => (
         from replica in state.Absent
         where replica.Kind is Absence.Down or Absence.Left or Absence.ListedAsFailed

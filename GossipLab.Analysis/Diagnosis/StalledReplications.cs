@@ -53,8 +53,10 @@ internal static class StalledReplications
         }
 
         var place = AddressIn(facts, loss) is { } address ? $" at {address}" : "";
-        return $"The connection of {facts.NameOf(loss.Author)} to its primary{place} has timed out: check whether "
-            + "clients reach that port, and the network between the two nodes.";
+        var isShutDown = state.Absent.Any(one => one.Kind == Absence.Left && Names(facts, loss, one.Member));
+        var port = isShutDown ? "" : "whether clients reach that port, and ";
+        return $"The connection of {facts.NameOf(loss.Author)} to its primary{place} has timed out: check {port}the "
+            + "network between the two nodes.";
 
         bool CanFollowMissed(LogEvent found) => state.MayLackMembers
             || state.Absent.Any(one => Names(facts, found, one.Member))

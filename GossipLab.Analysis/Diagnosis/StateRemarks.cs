@@ -69,7 +69,7 @@ internal static class StateRemarks
         .. Warnings(EmptyServers.DescribeBootstrapMode(facts)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
-        .. Rescues(StaleReplicas.DescribeSuccessions(facts, state)),
+        .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts))),
         .. Rescues(LoneLeaders.FindCautions(facts, causes)),
         .. Warnings(LoneLeaders.DescribeWithoutOthers(facts, state)),
         .. Warnings(LoneLeaders.DescribeFailedRecovery(facts)),

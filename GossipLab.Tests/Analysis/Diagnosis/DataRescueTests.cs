@@ -61,7 +61,7 @@ public sealed class DataRescueTests
     // n1 takes 50 writes behind a cut link, and is shut down. No failover has followed yet.
     [Fact]
     public void A_shutdown_with_a_lagging_replica_is_told_before_the_failover() => Assert.StartsWith(
-        "The primary n1 ended at 02:59:55 while its replica was behind, by writes or only by pings.",
+        "The primary n1 ended at 02:59:55 while its replica was behind, by more than pings: it lacks writes.",
         Assert.Single(Of("valkey-primary-shuts-down-ahead-of-its-replica").Cautions));
 
     // The link between n2 and n3 is cut, and n1 is killed. Its replica n5 has just won when the logs end.

@@ -114,7 +114,28 @@ public sealed class FollowingFaultTests
     [Fact]
     public void A_killed_successor_is_to_get_the_newer_snapshot_of_the_primary_that_it_replaced() => Assert.Contains(
         Of("redis-successor-is-killed-without-a-snapshot").Notes,
-        note => note.EndsWith("put a copy of the snapshot of n2 in place of its own before you start it."));
+        note => note.Contains("the snapshot of n2 in place of its own before you start it. n6 had replaced n2"));
+
+    [Fact]
+    public void The_step_that_replaces_that_snapshot_comes_before_the_start() => Assert.Contains(
+        Of("redis-successor-is-killed-without-a-snapshot").Causes,
+        cause => cause.Advice.Contains("in place of its own before you start it.\nThen start what is down"));
+
+    // The link to n5 is cut, n1 takes 200 writes, and is shut down 6,357 bytes ahead after 41 s.
+    [Fact]
+    public void A_lead_that_pings_cannot_fill_means_that_the_replica_lacks_writes()
+    {
+        var diagnosis = Of("redis-primary-is-shut-down-ahead-of-its-replica");
+
+        Assert.Contains(diagnosis.Notes, note => note.Contains("by more than pings: it lacks writes"));
+        Assert.DoesNotContain("whether clients reach", diagnosis.State?.Headline);
+    }
+
+    // A firewall of n4 rejects its requests. 13 s later, the leader n1 is cut off and misses all others.
+    [Fact]
+    public void A_server_that_is_cut_off_does_not_hide_the_failed_requests_of_a_client() => Assert.Contains(
+        Of("consul-leader-is-cut-off-beside-a-blocked-client").Incidents,
+        incident => incident.Title.StartsWith("Requests of n4 failed"));
 
     [Fact]
     public void A_replica_with_the_keys_comes_before_a_backup_if_the_primary_has_a_damaged_file() => Assert.Contains(
