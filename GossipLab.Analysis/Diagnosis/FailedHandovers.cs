@@ -56,7 +56,7 @@ internal static class FailedHandovers
     public static IEnumerable<string> DescribeLags(LogFacts facts) => (
         from lag in FindLastingLags(facts)
         let slots = WasReplacedBefore(facts, lag) ? "" : " Its slots take no requests until it is back or replaced."
-        let extent = lag.Number is null ? "by writes or only by pings" : "by more than pings: it lacks writes"
+        let extent = lag.Number is null ? "by writes or only by pings" : "and had not confirmed some writes"
         select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica was behind, "
             + $"{extent}.{slots} Copy its files before you start it: after a failover it drops such writes.")
         .Take(MaxTold);

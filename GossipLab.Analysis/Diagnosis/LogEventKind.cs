@@ -381,7 +381,7 @@ public enum LogEventKind
     /// <summary>A failover that somebody asked for was not completed in time.</summary>
     FailoverTimedOut,
 
-    /// <summary>The author ends ahead of its replica at the address; the number is 1 if by more than pings.</summary>
+    /// <summary>The author ends, and its replica at the address is behind. The number is 1 for writes.</summary>
     ReplicaLagging,
 
     /// <summary>The author ends, and has compared the offsets of its connected replicas with its own.</summary>

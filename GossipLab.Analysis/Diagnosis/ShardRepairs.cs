@@ -13,8 +13,8 @@ internal static class ShardRepairs
         + "any. If its replica runs and has newer keys than that, start it only after a failover.";
 
     private const string RestoreMajority = "Then wake the primaries that only hang, and start those that have their "
-        + $"data. {OnlySnapshot}\nFor such a one, and for one that is lost for good, run CLUSTER FAILOVER TAKEOVER "
-        + "on a replica on which INFO keyspace shows the keys.";
+        + $"data. {OnlySnapshot}\nFor that failover, and for a primary that is lost for good, run CLUSTER FAILOVER "
+        + "TAKEOVER on a replica on which INFO keyspace shows the keys.";
 
     // The keys can be only in the memory of a replica that runs, and of which no line tells.
     // SAVE on an empty one would overwrite a file that has them.
@@ -22,7 +22,7 @@ internal static class ShardRepairs
         + "keep that file too: a primary that returns empty, or with an old snapshot, makes them drop the rest.";
 
     private const string Restart = $"Then start what is down, first a primary that has its data. {OnlySnapshot} "
-        + "For the next step, its data then counts as lost.\n"
+        + "The next step has the command for that.\n"
         + "Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica of it that has the keys "
         + "(INFO keyspace), if there is one: it can lack the last writes, and the primary then drops them. If most "
         + "primaries are away, FORCE gets no votes, and only TAKEOVER works.";

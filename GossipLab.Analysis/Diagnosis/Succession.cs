@@ -39,8 +39,9 @@ internal sealed record Succession(int Old, LogEvent Won)
 
     /// <summary>Returns the step that has to come before the start of the successor; null if there is none.</summary>
     public string? AdviseOnSnapshot(LogFacts facts) => FindNewerSnapshot(facts) is null ? null
-        : $"If {facts.AuthorOf(Won)} has ended and has no append-only file, it returns with older keys or none: put a "
-            + $"copy of the snapshot of {facts.NameOf(Old)} in place of its own before you start it.";
+        : $"If {facts.AuthorOf(Won)} has ended and has no append-only file, it returns with older keys or none: move "
+            + $"its snapshot aside, and put a copy of the snapshot of {facts.NameOf(Old)} in place of its own before "
+            + "you start it.";
 
     // A shutdown saves the keys, and a kill leaves the last snapshot, which by default can be an hour old.
     private LogEvent? FindNewerSnapshot(LogFacts facts)
@@ -55,7 +56,7 @@ internal sealed record Succession(int Old, LogEvent Won)
             return null;
         }
 
-        // A primary that has restarted empty saves that too.
+        // A primary that has restarted empty writes an empty snapshot.
         var mayBeEmpty = facts.Restarts.Any(start => start.Author == Old
             && facts.Next(successor, LogEventKind.Synchronized, start.At) is null);
         return mayBeEmpty ? null : save;

@@ -399,22 +399,8 @@ internal static class RedisLog
     private static LogMessage ReadAddress(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         message with { Address = LogAddress.At(after) };
 
-    // "<address> reported offset 6357 behind master, lag=41". A ping has 14 bytes, and comes at most once a second.
-    private static LogMessage ReadLag(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
-    {
-        const int PingBytes = 14;
-        const int OtherBytes = 128;
-        var hasWrites = NumberAfter(after, "offset ") > (PingBytes * NumberAfter(after, "lag=")) + OtherBytes;
-        return message with { Address = LogAddress.At(after), Number = hasWrites ? (byte)1 : null };
-
-        static long? NumberAfter(ReadOnlySpan<char> text, string mark)
-        {
-            var rest = text.IndexOf(mark) is >= 0 and var start ? text[(start + mark.Length)..] : [];
-            var end = rest.IndexOfAnyExceptInRange('0', '9');
-            var digits = end < 0 ? rest : rest[..end];
-            return long.TryParse(digits, out var number) ? number : null;
-        }
-    }
+    private static LogMessage ReadLag(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Address = LogAddress.At(after), Number = RedisOffsets.LagsByChanges(after) ? (byte)1 : null };
 
     private static LogMessage ReadAddressBefore(
         LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

@@ -26,6 +26,15 @@ public static class RedisOffsets
             && HasChanges(lead);
     }
 
+    /// <summary>Returns whether a replica is behind by more than such messages.</summary>
+    /// <param name="text">The end of a line, such as "10.0.0.5:6379 reported offset 6357 behind master".</param>
+    internal static bool LagsByChanges(ReadOnlySpan<char> text)
+    {
+        const string Mark = " reported offset ";
+        var place = text.IndexOf(Mark, StringComparison.Ordinal);
+        return place >= 0 && ReadNumber(text[(place + Mark.Length)..]) is { } lag && HasChanges(lag);
+    }
+
     /// <summary>Returns whether a part of a replication must have changes, because pings cannot fill it.</summary>
     /// <param name="bytes">Its length in bytes. The result is false unless that is positive.</param>
     public static bool HasChanges(long bytes) => bytes > 0 && !CanBePings(bytes) && !CanBePings(bytes - QueryBytes);

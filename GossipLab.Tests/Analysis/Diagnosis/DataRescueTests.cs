@@ -61,8 +61,19 @@ public sealed class DataRescueTests
     // n1 takes 50 writes behind a cut link, and is shut down. No failover has followed yet.
     [Fact]
     public void A_shutdown_with_a_lagging_replica_is_told_before_the_failover() => Assert.StartsWith(
-        "The primary n1 ended at 02:59:55 while its replica was behind, by more than pings: it lacks writes.",
+        "The primary n1 ended at 02:59:55 while its replica was behind, and had not confirmed some writes.",
         Assert.Single(Of("valkey-primary-shuts-down-ahead-of-its-replica").Cautions));
+
+    // Idle primaries were 65 bytes ahead: two pings, and the request for the offset of the replica.
+    [Fact]
+    public void A_lag_that_pings_can_explain_proves_no_writes()
+    {
+        var log = Read("sequences/valkey-primary-shuts-down-ahead-of-its-replica");
+
+        var diagnosis = Diagnose(log.Replace("reported offset 1251 ", "reported offset 65 "));
+
+        Assert.Contains("by writes or only by pings", Assert.Single(diagnosis.Cautions));
+    }
 
     // The link between n2 and n3 is cut, and n1 is killed. Its replica n5 has just won when the logs end.
     [Fact]

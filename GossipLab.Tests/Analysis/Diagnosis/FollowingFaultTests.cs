@@ -121,13 +121,18 @@ public sealed class FollowingFaultTests
         Of("redis-successor-is-killed-without-a-snapshot").Causes,
         cause => cause.Advice.Contains("in place of its own before you start it.\nThen start what is down"));
 
+    [Fact]
+    public void The_snapshot_of_the_successor_is_moved_aside_before_it_is_replaced() => Assert.Contains(
+        Of("redis-successor-is-killed-without-a-snapshot").Notes,
+        note => note.Contains("move its snapshot aside, and put a copy"));
+
     // The link to n5 is cut, n1 takes 200 writes, and is shut down 6,357 bytes ahead after 41 s.
     [Fact]
-    public void A_lead_that_pings_cannot_fill_means_that_the_replica_lacks_writes()
+    public void A_lag_that_pings_cannot_explain_shows_unconfirmed_writes()
     {
         var diagnosis = Of("redis-primary-is-shut-down-ahead-of-its-replica");
 
-        Assert.Contains(diagnosis.Notes, note => note.Contains("by more than pings: it lacks writes"));
+        Assert.Contains(diagnosis.Notes, note => note.Contains("had not confirmed some writes"));
         Assert.DoesNotContain("whether clients reach", diagnosis.State?.Headline);
     }
 
