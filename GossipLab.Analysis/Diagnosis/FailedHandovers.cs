@@ -56,8 +56,8 @@ internal static class FailedHandovers
     public static IEnumerable<string> DescribeLags(LogFacts facts) => (
         from lag in FindLastingLags(facts)
         let slots = WasReplacedBefore(facts, lag) ? "" : " Its slots take no requests until it is back or replaced."
-        let extent = lag.Number is null ? "by writes or only by pings" : "and had not confirmed some writes"
-        select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica was behind, "
+        let extent = lag.Number is null ? "was behind, by writes or only by pings" : "had not confirmed some writes"
+        select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica "
             + $"{extent}.{slots} Copy its files before you start it: after a failover it drops such writes.")
         .Take(MaxTold);
 

@@ -21,11 +21,10 @@ internal static class ShardRepairs
     private const string Rescue = "First copy the data files of the whole shard. Then run SAVE on its replicas, and "
         + "keep that file too: a primary that returns empty, or with an old snapshot, makes them drop the rest.";
 
-    private const string Restart = $"Then start what is down, first a primary that has its data. {OnlySnapshot} "
-        + "The next step has the command for that.\n"
-        + "Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica of it that has the keys "
-        + "(INFO keyspace), if there is one: it can lack the last writes, and the primary then drops them. If most "
-        + "primaries are away, FORCE gets no votes, and only TAKEOVER works.";
+    private const string Restart = $"Then start what is down, first a primary that has its data. {OnlySnapshot}\n"
+        + "Only for that failover, or if the data of the primary is lost for good, run CLUSTER FAILOVER FORCE on a "
+        + "replica that has the keys (INFO keyspace), if there is one: it can lack the last writes, and the primary "
+        + "then drops them. If most primaries are away, FORCE gets no votes, and only TAKEOVER works.";
 
     /// <summary>Returns the causes with these steps in the advice of those that keep slots from being served.</summary>
     public static List<LikelyCause> Advise(LogFacts facts, List<LikelyCause> causes, EndState state) =>

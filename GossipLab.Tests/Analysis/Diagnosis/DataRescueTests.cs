@@ -61,7 +61,7 @@ public sealed class DataRescueTests
     // n1 takes 50 writes behind a cut link, and is shut down. No failover has followed yet.
     [Fact]
     public void A_shutdown_with_a_lagging_replica_is_told_before_the_failover() => Assert.StartsWith(
-        "The primary n1 ended at 02:59:55 while its replica was behind, and had not confirmed some writes.",
+        "The primary n1 ended at 02:59:55 while its replica had not confirmed some writes.",
         Assert.Single(Of("valkey-primary-shuts-down-ahead-of-its-replica").Cautions));
 
     // Idle primaries were 65 bytes ahead: two pings, and the request for the offset of the replica.

@@ -231,5 +231,6 @@ public sealed class FollowedAdviceTests
     [Fact]
     public void A_failover_is_forced_only_if_the_data_of_the_primary_is_lost() => Assert.Contains(
         Of("redis-stale-replica-beside-an-intact-primary").Incidents,
-        one => one.Advice.Contains("Only if that is lost for good, run CLUSTER FAILOVER FORCE"));
+        one => one.Advice.Contains(
+            "Only for that failover, or if the data of the primary is lost for good, run CLUSTER FAILOVER FORCE"));
 }
