@@ -10,7 +10,7 @@ internal static class DeniedVotes
     private const string OfEpoch = "it has a higher config epoch for those slots. CLUSTER FAILOVER FORCE is denied in "
         + "the same way. Look up the slots in CLUSTER NODES there. If the primary of that replica has them, as after a "
         + "swap of addresses, start it, or run CLUSTER FAILOVER TAKEOVER if it is lost. If another node has them, "
-        + "promote nobody.";
+        + $"promote nobody. {ShardRepairs.OnlySnapshot}";
 
     private const string OfPrimary = "it does not know its primary, as after CLUSTER FORGET. Until it does, CLUSTER "
         + "FAILOVER FORCE is denied too. If that primary is lost, and the replica has the keys, run CLUSTER FAILOVER "

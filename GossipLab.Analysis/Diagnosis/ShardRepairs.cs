@@ -6,11 +6,12 @@ internal static class ShardRepairs
     /// <summary>How to serve again without a majority of the primaries, as running text.</summary>
     public static readonly string Repair = AdviceSteps.AsSentences($"{NoMajority} {Rescue}\n{RestoreMajority}");
 
-    private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
-
-    // Logs can lack a dead primary, or the lines that tell how it saves its data.
-    private const string OnlySnapshot = "A primary that was killed without appendonly has only its last snapshot, if "
+    /// <summary>The condition that belongs to each advice to start a primary whose replica can have the keys.</summary>
+    /// <remarks>Logs can lack a dead primary, or the lines that tell how it saves its data.</remarks>
+    public const string OnlySnapshot = "A primary that was killed without appendonly has only its last snapshot, if "
         + "any. If its replica runs and has newer keys than that, start it only after a failover.";
+
+    private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
 
     private const string RestoreMajority = "Then wake the primaries that only hang, and start those that have their "
         + $"data. {OnlySnapshot}\nFor that failover, and for a primary that is lost for good, run CLUSTER FAILOVER "

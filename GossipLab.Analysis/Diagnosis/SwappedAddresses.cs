@@ -62,9 +62,9 @@ internal static class SwappedAddresses
             Title = $"{facts.NameOf(primary)} refuses the connections of its replica, so it has ended, unless a "
                 + $"firewall does that. It may never be flagged or replaced: {facts.NamesOf(lost)} may have lost its "
                 + "address (noaddr), and then cannot suspect it.",
-            Advice = $"Start {facts.NameOf(primary)} with its data if it is down. Only if it is lost for good, run "
-                + $"CLUSTER FAILOVER TAKEOVER on {facts.AuthorOf(refusal.First)}: after such a move, FORCE can get "
-                + "too few votes.",
+            Advice = $"Start {facts.NameOf(primary)} with its data if it is down. {ShardRepairs.OnlySnapshot}\n"
+                + "Only for that failover, or if it is lost for good, run CLUSTER FAILOVER TAKEOVER on "
+                + $"{facts.AuthorOf(refusal.First)}: after such a move, FORCE can get too few votes.",
             IsStated = true,
             From = refusal.First.At,
             To = refusal.Last,

@@ -124,7 +124,7 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
         var hasStarted = Primary is { } known && facts.By(known).LastOf(OwnLines.IsStartOrStop) is
             { Kind: LogEventKind.Started } start && start.At >= Change.At - Spreading;
         var back = hasStarted ? $"As {primary} has started elsewhere, {StrandedNodes.Meet}."
-            : $"Start {primary} with its data, or if it runs, {StrandedNodes.Meet}.";
+            : $"Start {primary} with its data, or if it runs, {StrandedNodes.Meet}. {ShardRepairs.OnlySnapshot}";
         return (hasCopied, IsFlaggedAtOnce(facts)) switch
         {
             (true, _) when FindStop(facts) is not null => $"{back} Start {replica} only when the cluster serves again.",

@@ -126,6 +126,18 @@ public sealed class FollowingFaultTests
         Of("redis-successor-is-killed-without-a-snapshot").Notes,
         note => note.Contains("move its snapshot aside, and put a copy"));
 
+    [Fact]
+    public void After_a_swap_of_addresses_a_primary_with_only_a_snapshot_also_waits_for_a_failover()
+    {
+        var unflagged = Of("redis-primary-is-killed-while-another-has-lost-it").Incidents
+            .Single(incident => incident.Title.Contains("may never be flagged"));
+        var denial = Of("redis-vote-is-denied-after-a-swap-and-a-meet").Notes
+            .Single(note => note.Contains("denied a replica its vote"));
+
+        Assert.Contains("start it only after a failover", unflagged.Advice);
+        Assert.Contains("start it only after a failover", denial);
+    }
+
     // The link to n5 is cut, n1 takes 200 writes, and is shut down 6,357 bytes ahead after 41 s.
     [Fact]
     public void A_lag_that_pings_cannot_explain_shows_unconfirmed_writes()
