@@ -124,7 +124,8 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
         var hasStarted = Primary is { } known && facts.By(known).LastOf(OwnLines.IsStartOrStop) is
             { Kind: LogEventKind.Started } start && start.At >= Change.At - Spreading;
         var back = hasStarted ? $"As {primary} has started elsewhere, {StrandedNodes.Meet}."
-            : $"Start {primary} with its data, or if it runs, {StrandedNodes.Meet}. {ShardRepairs.OnlySnapshot}";
+            : $"Start {primary} with its data, or if it runs, {StrandedNodes.Meet}.";
+        var snapshot = hasStarted ? "" : $" {ShardRepairs.OnlySnapshot}";
         return (hasCopied, IsFlaggedAtOnce(facts)) switch
         {
             (true, _) when FindStop(facts) is not null => $"{back} Start {replica} only when the cluster serves again.",
@@ -132,7 +133,7 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
                 + $"{primary} would then drop its own. Go on only if it has not taken over. {back}",
             (true, false) => $"{back} Do not fail over to {replica}: it no longer has the keys of its shard.",
             _ => $"{back} If it cannot start, check that {replica} has the keys of its own shard, and run CLUSTER "
-                + "FAILOVER FORCE there.",
+                + $"FAILOVER FORCE there.{snapshot}",
         };
     }
 

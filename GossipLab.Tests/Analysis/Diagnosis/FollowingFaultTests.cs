@@ -138,6 +138,13 @@ public sealed class FollowingFaultTests
         Assert.Contains("start it only after a failover", denial);
     }
 
+    [Theory]
+    [InlineData("redis-node-without-a-log-takes-an-address")]
+    [InlineData("redis-primary-gets-the-address-of-another")]
+    public void No_primary_waits_for_a_failover_to_a_replica_with_the_keys_of_another_shard(string recording) =>
+        Assert.DoesNotContain("only after a failover",
+            Assert.Single(Of(recording).Incidents, one => one.Kind == FaultKind.TakenAddress).Advice);
+
     // The link to n5 is cut, n1 takes 200 writes, and is shut down 6,357 bytes ahead after 41 s.
     [Fact]
     public void A_lag_that_pings_cannot_explain_shows_unconfirmed_writes()
