@@ -4,8 +4,8 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class JoinDelays
 {
     private const int MaxMembers = 8;
-    private const string Advice = "Check the addresses of the contacts, and that nothing blocks the gossip port for "
-        + "TCP. A cut of the network causes the same lines.";
+    private const string Advice = "Check that the contacts run, that their addresses are right, and that nothing "
+        + "blocks the gossip port for TCP. A cut of the network can cause the same lines.";
 
     // Members that start together meet within this time.
     private static readonly TimeSpan MinDelay = TimeSpan.FromSeconds(20);

@@ -126,11 +126,15 @@ internal static class StaleReplicas
             or LogEventKind.Synchronized)?.Kind != LogEventKind.PrimaryRefused;
 
     /// <summary>Returns whether a replica has taken over since a primary is missing.</summary>
-    public static bool HasSuccessor(LogFacts facts, AbsentMember primary) => facts
-        .Within(primary.Since.At, facts.End).Any(won => won.Kind == LogEventKind.Promoted
+    public static bool HasSuccessor(LogFacts facts, AbsentMember primary) => FindSuccessor(facts, primary) is not null;
+
+    /// <summary>Returns the replica that has last taken over from a missing primary; null if none has.</summary>
+    public static int? FindSuccessor(LogFacts facts, AbsentMember primary) => facts
+        .Within(primary.Since.At, facts.End).LastOf(won => won.Kind == LogEventKind.Promoted
             && facts.By(won.Author, TimeSpan.MinValue, won.At).LastOf(found => found.Kind == LogEventKind.Following)
                 is { } request
-            && (ReplicationPeers.Names(facts, request, primary.Member) || FindReplaced(facts, won) == primary.Member));
+            && (ReplicationPeers.Names(facts, request, primary.Member) || FindReplaced(facts, won) == primary.Member))
+        ?.Author;
 
     // Partial logs need not tie the winner of an election to its primary.
     private static bool MayBeReplaced(LogFacts facts, AbsentMember absent) => HasSuccessor(facts, absent)
