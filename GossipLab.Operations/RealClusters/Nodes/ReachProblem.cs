@@ -12,6 +12,9 @@ public enum ReachProblemKind
     /// <summary>An agent has answered, but with another encryption key than the given one, or with none.</summary>
     OtherKey,
 
+    /// <summary>The node runs, and has replied with an error, as it does without a password or in a script.</summary>
+    ErrorReply,
+
     /// <summary>Any other reason, such as a refused connection or an answer that cannot be read.</summary>
     Other,
 }

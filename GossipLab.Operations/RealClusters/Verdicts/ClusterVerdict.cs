@@ -66,11 +66,16 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     public string Summary => string.Join(' ', new[]
     {
         Headline, Sentence("The members take for failed:", WithAddresses([.. Down.Except(Forgotten)])),
-        Sentence("Disputed:", WithAddresses(Disputed)), Sentence("No answer from", WithAddresses(Silent)),
+        Sentence("Disputed:", WithAddresses(Disputed)),
+        Sentence("No answer from", WithAddresses([.. Silent.Except(WithError)])),
+        Sentence("Only an error from", WithAddresses([.. Silent.Concat(Down).Intersect(WithError)])),
     }.OfType<string>());
 
     // Those that count as down, but that no member lists any more.
     private IReadOnlyList<string> Forgotten { get; init; } = [];
+
+    // Those that run, but reply to the question with an error.
+    private IReadOnlyList<string> WithError { get; init; } = [];
 
     // Of the members whose names are only ids.
     private ILookup<string, string?>? Addresses { get; init; }
@@ -95,6 +100,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             Forgotten = [.. facts.Forgotten, .. facts.Removed],
             Disputed = NamesOf(MemberCondition.Disputed),
             Silent = NamesOf(MemberCondition.Silent),
+            WithError = [.. members.Where(member => member.RepliesWithError).Select(member => member.Name)],
         };
         var down = verdict.Down.Count + missing;
         var leader = WorstFirst(facts.Leaders).FirstOrDefault();
@@ -132,7 +138,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         var all = Expected;
         return this switch
         {
-            _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
+            _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown,
+                WithError.Count == 0 ? "No member answers." : "No member tells its state."),
             _ when facts.IsOutOfSight => (VerdictKind.Unknown, OutOfSight),
             _ when facts is { MissingServers: > 0, Failed.Count: > 0 } => (VerdictKind.Down,
                 $"At least {Share(down, all, "is", "are")} down or cut off. At least {Servers(facts.MissingServers)} "
@@ -177,6 +184,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when facts.RefusesWrites => (VerdictKind.Down, RefusedWrites),
             _ when facts.MayRefuseWrites => (VerdictKind.Unknown, "A primary may refuse writes."),
             _ when leader is { Kind: VerdictKind.Disagree } => (leader.Kind, leader.Headline),
+            { Silent.Count: > 0 and var silent } when Silent.All(WithError.Contains) =>
+                (VerdictKind.Unknown, $"{Share(silent, all, "replies", "reply")} to GossipLab with an error."),
             { Silent.Count: > 0 and var silent } =>
                 (VerdictKind.Unknown, $"{Share(silent, all, "does", "do")} not answer GossipLab."),
             _ when leader is { Kind: VerdictKind.Unknown } => (leader.Kind, leader.Headline),

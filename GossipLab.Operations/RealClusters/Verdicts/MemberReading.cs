@@ -36,6 +36,9 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Why its last question has failed, as a part of a sentence; null after an answer or a timeout.</summary>
     internal string? Refusal { get; init; }
 
+    /// <summary>Whether it has replied to its last question with an error, so that it runs.</summary>
+    internal bool RepliesWithError { get; init; }
+
     /// <summary>Time since its last answer; null if there was none.</summary>
     public TimeSpan? AnswerAge { get; init; }
 

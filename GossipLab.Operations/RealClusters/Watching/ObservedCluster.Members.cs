@@ -91,6 +91,11 @@ public sealed partial class ObservedCluster
 
     private void NoteOutage(ClusterNode before, ClusterNode node, ReachProblem? problem)
     {
+        if (problem?.Kind == ReachProblemKind.ErrorReply)
+        {
+            return; // The process runs, as one does that only needs another password.
+        }
+
         if (before.Process == ProcessState.Running && node is { Process: ProcessState.Unknown, Starts: 0 })
         {
             // Connections to a paused process are accepted, but not answered.

@@ -90,6 +90,16 @@ public sealed class OutageTests
     }
 
     [Fact]
+    public void A_node_that_replies_with_an_error_is_not_replayed_as_killed()
+    {
+        var problem = new ReachProblem(ReachProblemKind.ErrorReply, "the node needs a password");
+
+        ObservationReducer.Apply(_cluster, new StreamLost(new(3), 0, problem));
+
+        Assert.Empty(_cluster.Outages.CommandsUntil(At(1)));
+    }
+
+    [Fact]
     public void The_last_ten_minutes_become_commands_of_a_run()
     {
         var history = new OutageHistory();

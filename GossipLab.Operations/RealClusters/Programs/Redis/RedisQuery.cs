@@ -176,7 +176,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
         if (nodes.IsError)
         {
-            return PollAnswer.Failed(TextOf(nodes.Text));
+            return PollAnswer.Failed(new ReachProblem(ReachProblemKind.ErrorReply, TextOf(nodes.Text)));
         }
 
         if (rest.Count <= extras.Count)

@@ -13,6 +13,16 @@ public sealed class VerdictNoteTests
         ClusterVerdict.Of([Answering], new ClusterFacts { MissingServers = 1, Left = ["n5", "n1"] }).Text);
 
     [Fact]
+    public void A_node_that_replies_with_an_error_is_not_said_to_give_no_answer()
+    {
+        var busy = new MemberReading("n2", MemberCondition.Silent) { RepliesWithError = true };
+
+        var verdict = ClusterVerdict.Of([Answering, busy], new ClusterFacts());
+
+        Assert.Equal("1 of 2 members replies to GossipLab with an error. Only an error from n2.", verdict.Summary);
+    }
+
+    [Fact]
     public void The_only_member_that_answers_may_be_the_one_that_is_cut_off()
     {
         var failed = new MemberReading("n2", MemberCondition.Down) { HasFailed = true };
