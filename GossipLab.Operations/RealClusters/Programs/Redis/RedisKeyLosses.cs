@@ -78,8 +78,11 @@ internal sealed class RedisKeyLosses
         var had = Math.Max(before.LastingKeys, before.Loss?.Had ?? 0);
         var lost = had - kept;
         var isLoss = lost > kept || (lost >= MinLostKeys && lost > MinLostShare * had);
-        return isLoss
-            ? new KeyLoss($"{change} with {kept:N0} of {had:N0} keys, by the last count before", had, noticedAt) : null;
+
+        // The count includes the keys that clients have written since.
+        var rest = kept == 0 ? "none" : $"at most {kept:N0}";
+        var clause = $"{change} with {rest} of the {had:N0} keys that were last counted in its shard";
+        return isLoss ? new KeyLoss(clause, had, noticedAt) : null;
     }
 
     // A process that continues the stream of another tells the first offset that it did not get from there. That also

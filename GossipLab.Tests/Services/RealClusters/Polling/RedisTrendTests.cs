@@ -107,15 +107,15 @@ public sealed class RedisTrendTests
 
         var warning = restarts.Check(answer with { OwnShare = share }, after);
 
-        Assert.Equal(isWarned ? true : null, warning?.Contains("n1 has restarted with 0 of 307 keys"));
+        Assert.Equal(isWarned ? true : null, warning?.Contains("n1 has restarted with none of the 307 keys"));
     }
 
     [Theory]
-    [InlineData("keys=1000", "", "n4 has taken over with 0 of 1,000 keys")]
-    [InlineData("keys=1500", "keys=1000", "n4 has taken over with 1,000 of 1,500 keys")]
-    [InlineData("keys=1000,expires=1000,avg_ttl=3600000", "", "n4 has taken over with 0 of 1,000 keys")]
+    [InlineData("keys=1000", "", "n4 has taken over with none of the 1,000 keys")]
+    [InlineData("keys=1500", "keys=1000", "n4 has taken over with at most 1,000 of the 1,500 keys")]
+    [InlineData("keys=1000,expires=1000,avg_ttl=3600000", "", "n4 has taken over with none of the 1,000 keys")]
     [InlineData("keys=1000,expires=1000,avg_ttl=10000", "", null)]
-    [InlineData("keys=400", "keys=334", "n4 has taken over with 334 of 400 keys")]
+    [InlineData("keys=400", "keys=334", "n4 has taken over with at most 334 of the 400 keys")]
     [InlineData("keys=1000", "keys=950", null)]
     public void A_replica_that_takes_over_without_many_keys_gets_a_warning(string had, string kept, string? clause)
     {
@@ -127,7 +127,7 @@ public sealed class RedisTrendTests
 
         var warning = losses.Check(primary with { Self = "n4" }, Keyspace("d", kept));
 
-        Assert.Equal(clause is null ? null : $"the primary {clause}, by the last count before", warning);
+        Assert.Equal(clause is null ? null : $"the primary {clause} that were last counted in its shard", warning);
     }
 
     // The primary was last seen with 18 keys at offset 5,000 of stream x. A ping has 14 bytes.
