@@ -27,17 +27,34 @@ internal static class DestructiveRepairs
             return WithRescue(diagnosis, isWarned);
         }
 
-        if (facts.Log.Program.IsOfReplica is null || !NeedsCaution(facts, diagnosis))
+        if (facts.Log.Program.IsOfReplica is null || FindCaution(facts, diagnosis) is not { } general)
         {
             return diagnosis;
         }
 
         var cautioned = diagnosis with
         {
-            Cautions = [.. diagnosis.Cautions, GeneralCaution],
-            Notes = [GeneralCaution, .. diagnosis.Notes],
+            Cautions = [.. diagnosis.Cautions, general],
+            Notes = [general, .. diagnosis.Notes],
         };
         return WithRescue(cautioned, isWarned: false);
+    }
+
+    private static string? FindCaution(LogFacts facts, ClusterDiagnosis diagnosis) =>
+        NeedsCaution(facts, diagnosis) ? GeneralCaution : DescribeLonePrimaries(facts, diagnosis);
+
+    // The logs of the smaller side of a cut have no line about a failover on the other side.
+    private static string? DescribeLonePrimaries(LogFacts facts, ClusterDiagnosis diagnosis)
+    {
+        int[] primaries =
+        [
+            .. (diagnosis.State?.Refusing ?? []).Where(member => ReplicaCauses.IsPrimary(facts, member)
+                && facts.By(member).LastOf(MajorityLosses.IsRefusal)?.Kind == LogEventKind.LostMajority),
+        ];
+        var isTold = diagnosis.Incidents.Where(IsOpen).Any(HasOwnRescue);
+        return primaries.Length == 0 || isTold || facts.Log.Members.All(member => member.HasLog) ? null
+            : $"Before you repair the network, run SAVE on {facts.NamesOf(primaries)}, and copy the data files. A "
+                + "primary that is cut off can have been replaced on the other side, and then drops its last writes.";
     }
 
     private static ClusterDiagnosis WithRescue(ClusterDiagnosis diagnosis, bool isWarned)

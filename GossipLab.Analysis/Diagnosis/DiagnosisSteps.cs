@@ -170,6 +170,7 @@ internal static class DiagnosisSteps
         causes.AddRange(RaftPort.FindFailed(facts, causes));
         causes.AddRange(FarSides.FindStopped(facts, causes));
         causes.AddRange(UnreachedVoters.FindStopped(facts, causes));
+        causes.AddRange(EmptyServers.FindUnmissed(facts, causes));
         causes.AddRange(ReservedNames.Find(facts));
         causes.AddRange(OrphanedClients.Find(facts));
         causes.AddRange(MovedMembers.FindUnknown(facts, causes));

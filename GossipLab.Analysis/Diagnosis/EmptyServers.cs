@@ -17,18 +17,39 @@ internal static class EmptyServers
     // A leader replaces the old ID when the server joins, and lets the new one vote 10 to 20 s later.
     private static readonly TimeSpan Replacing = TimeSpan.FromSeconds(20);
 
+    // An agent without a leader says so again within this time.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
+
+    /// <summary>Returns an incident for such restarts that nobody has missed, if no leader follows them.</summary>
+    public static IEnumerable<LikelyCause> FindUnmissed(LogFacts facts, List<LikelyCause> causes)
+    {
+        var starts = facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
+            .Where(start => facts.Servers.Contains(start.Author) && HasLostState(facts, start))
+            .Where(start => LacksLeaderSince(facts, start) && !causes.Exists(cause => Covers(cause, start)))
+            .Reverse().ToList();
+        if (starts.Count == 0)
+        {
+            yield break;
+        }
+
+        int[] members = [.. starts.Select(start => start.Author).Order()];
+        yield return new LikelyCause(FaultKind.StoppedProcess, members)
+        {
+            Title = $"{facts.NamesOf(members)} restarted {facts.Between(starts[0].At, starts[^1].At)}.",
+            Advice = RestartAdvice,
+            IsStated = true,
+            HasNoReplay = true,
+            From = starts[0].At,
+            To = starts[^1].At,
+            Period = new IncidentPeriod(starts[0].At, starts[^1].At),
+            For = [facts.Cite($"{LogFacts.Count(starts.Count, "restart")} in the logs.", starts.Contains)],
+        };
+    }
+
     /// <summary>Adds the loss to the incident of the restart. That is over only if a leader has acted on it.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
-        if (cause.Period.Until is not { } until || !(Consistency.IsEnd(cause) || cause.Kind == FaultKind.NameConflict))
-        {
-            return cause;
-        }
-
-        // The others refuse a new address only after the start.
-        var lead = cause.Kind == FaultKind.NameConflict ? StartDuration : TimeSpan.Zero;
-        var starts = facts.Restarts.Where(start => cause.Members.Contains(start.Author) && HasLostState(facts, start)
-            && start.At >= cause.Period.From - lead && start.At <= until + StartDuration).ToList();
+        var starts = facts.Restarts.Where(start => Covers(cause, start) && HasLostState(facts, start)).ToList();
         if (starts.Count == 0)
         {
             return cause;
@@ -43,12 +64,15 @@ internal static class EmptyServers
             return cause with { Title = title, Advice = advice };
         }
 
-        var rest = starts.Exists(start => LostQuorum.WasRemovedBefore(facts, start.Author) || IsAdded(facts, start))
+        var rest = starts.TrueForAll(start => LostQuorum.WasRemovedBefore(facts, start.Author) || IsAdded(facts, start))
             ? "A leader has removed the old ID, and these logs end without one that could give the new ID a vote."
             : "Only a leader with a majority can replace the old ID, and these logs end without one.";
+        int[] added = [.. starts.Where(one => IsAdded(facts, one)).Select(one => one.Author).Distinct().Order()];
+        var copies = added.Length == 0
+            ? "" : $" The last leader can have sent the data to {facts.NamesOf(added)}, or a part of it.";
         return cause with
         {
-            Title = $"{title} {rest}",
+            Title = $"{title} {rest}{copies}",
             Advice = $"{Rescue}\n{cause.Advice}",
             Period = cause.Period with { Until = null, LastSeen = starts[^1].At },
         };
@@ -108,6 +132,15 @@ internal static class EmptyServers
             + $"reached {winner} are then gone. Copy the data folder of {facts.NameOf(away)} before it runs again: it "
             + "then drops them.") { HasRescue = true }).TakeLast(1);
 
+    private static bool Covers(LikelyCause cause, LogEvent start)
+    {
+        // The others refuse a new address only after the start.
+        var lead = cause.Kind == FaultKind.NameConflict ? StartDuration : TimeSpan.Zero;
+        return (Consistency.IsEnd(cause) || cause.Kind == FaultKind.NameConflict)
+            && cause.Members.Contains(start.Author)
+            && start.At >= cause.Period.From - lead && start.At <= cause.Period.Until + StartDuration;
+    }
+
     // Without the log of the last leader, only the servers that miss one show it.
     private static bool LacksLeaderSince(LogFacts facts, LogEvent start)
     {
@@ -119,7 +152,7 @@ internal static class EmptyServers
 
         var later = facts.Log.Elections.Where(found => found.At > start.At).ToList();
         var missing = later.Where(found => found.Kind == LogEventKind.LeaderMissing
-            && found.At > start.At + Replacing && facts.End - found.At <= Replacing).Select(found => found.Author);
+            && found.At > start.At + Replacing && facts.End - found.At <= MaxPause).Select(found => found.Author);
         return !later.Exists(found => found.IsElection) && facts.Servers.Count >= RaftServers.UsualMinimum
             && !facts.Servers.Except(missing).Any();
     }
@@ -205,7 +238,10 @@ internal static class EmptyServers
             yield break;
         }
 
-        var hasLeader = facts.Log.Elections.Any(found => found.IsElection && found.At > starts[0].At);
+        // A server that starts hears of old elections too.
+        var unmet = rest.Where(server => IsMissedSince(facts, server, starts[^1].At)).Select(facts.NameOf).ToList();
+        var hasLeader = facts.Log.Elections.Any(found => found.IsElection && found.At > starts[0].At
+            && !unmet.Exists(name => name == LateElections.NameOfWinner(facts.Log, found)));
         if (rest.Length > 0 && hasLeader && !HasFormedCluster(facts, starts[0]))
         {
             yield return new DataWarning(starts, $"Data may be lost: all servers but {facts.NamesOf(rest)} came back "
@@ -227,8 +263,13 @@ internal static class EmptyServers
 
         yield return new DataWarning(starts, $"Data is lost if {facts.NamesOf(facts.Servers)} are all the servers: "
             + $"each came back without the state of Raft, {facts.Between(starts[^1].At, starts[0].At)}. They then form "
-            + "a new cluster without the keys and ACLs of the old one. Restore a snapshot.");
+            + "a new cluster without the keys and ACLs of the old one. Unless a further server has its data, "
+            + "restore a snapshot.");
     }
+
+    private static bool IsMissedSince(LogFacts facts, int server, TimeSpan at) =>
+        facts.OutagesOf(server).Any(outage => outage.IsOpen)
+        && !facts.About(server, at, facts.End).Any(found => found.Kind == LogEventKind.Joined);
 
     private static bool HasFormedCluster(LogFacts facts, LogEvent start) =>
         facts.Log.Side.Of(LogEventKind.Bootstrapped).Concat(facts.Log.Side.Of(LogEventKind.FirstEntries))

@@ -158,7 +158,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         }
 
         return $"{facts.NameOf(end.Author)} had stepped down as the leader at {facts.TimeOf(end.At)}, and these logs "
-            + "have no election in between. Unless another server led, writes failed.";
+            + "have no election until then. Unless another server led, writes failed.";
     }
 
     /// <summary>Adds to a freeze that its member was the leader, if another server was elected meanwhile.</summary>

@@ -223,7 +223,9 @@ internal static class LostService
     {
         var them = cause.Members.Count == 1 ? "it" : "them";
         var hasServer = cause.Members.Any(facts.Servers.Contains);
-        var copy = facts.DataWarnings.Exists(loss => loss.At > cause.From) ? "Copy the data folders first.\n" : "";
+        var needsCopy = facts.DataWarnings.Exists(loss => loss.At > cause.From)
+            && !facts.DataWarnings.Exists(loss => loss.HasRescue); // Such a warning gets a step of its own.
+        var copy = needsCopy ? "Copy the data folders first.\n" : "";
         return cause switch
         {
             { Kind: FaultKind.StoppedProcess, Period.Until: null, Members: [var former] }

@@ -154,6 +154,12 @@ internal static class RaftServers
         servers.UnionWith(facts.Log.Elections.Where(IsOfLeader).Select(found => found.Author));
         servers.UnionWith(facts.Authors.Where(member => facts.By(member).Take(FirstLines)
             .Any(found => found.Line >= 0 && OfServer.IsIn(facts.Log.Texts[found.Line]))));
+        if (servers.Count > 0)
+        {
+            // The logs of servers that have restarted can lack one that is down. Clients still name it.
+            servers.UnionWith(facts.Log.Side.Of(LogEventKind.ServerRemoved).Select(found => found.Subject));
+        }
+
         return [.. servers.Where(member => member < facts.MemberCount).Order()];
     }
 

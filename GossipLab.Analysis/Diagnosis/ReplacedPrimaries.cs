@@ -110,7 +110,8 @@ internal static class ReplacedPrimaries
                     + facts.Between(turns.Min(turn => turn.At), turns.Max(turn => turn.At)),
                 _ => "which that one lacked, after a failover or a restart from a snapshot",
             };
-            yield return new DataWarning([.. same], "Data seems to be lost: a node that connected to "
+            var node = same.DistinctBy(refusal => refusal.Author).Count() > 1 ? "each node" : "a node";
+            yield return new DataWarning([.. same], $"Data seems to be lost: {node} that connected to "
                 + $"{DataLosses.ListWithTimes(facts, [.. same])} had changes {what} (\"Requested offset for second "
                 + "ID\"). It drops them with its new copy, although clients may have been told OK.")
             {

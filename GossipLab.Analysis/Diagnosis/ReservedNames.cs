@@ -87,7 +87,11 @@ internal static class ReservedNames
         var start = facts.By(refusal.Author, TimeSpan.MinValue, refusal.At)
             .LastOf(one => one.Kind == LogEventKind.Started);
         var elections = facts.Log.Elections.Where(one => one.IsElection && !(one.At <= start?.At));
-        return refusal.At - start?.At <= Starting
+
+        // A recovery with peers.json applies it before the line that counts as the start.
+        var isRecovery = facts.Log.Side.Of(LogEventKind.PeersRecovered)
+            .Any(found => found.Author == refusal.Author && (found.At - refusal.At).Duration() <= Starting);
+        return isRecovery || refusal.At - start?.At <= Starting
             || (start is null ? elections : elections.Take(1)).Any(one => (refusal.At - one.At).Duration() <= Applying);
     }
 

@@ -58,7 +58,7 @@ internal static class UnseenPromotions
             .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: false }
                 && facts.Log.Members[found.Author].IsAnonymous)
         select $"The replica {facts.NameOf(vote.Subject)} took over at {facts.TimeOf(vote.At)}, which only the votes "
-            + "of others show. Writes that had not reached it are lost. Add its log from that time.";
+            + "of others show. Writes that had not reached it are lost. Add its lines from that time.";
 
     /// <summary>Says that all refusals came with a vote for a replica, so after a verdict; null if not.</summary>
     public static string? DescribeAt(LogFacts facts, List<LogEvent> refusals)

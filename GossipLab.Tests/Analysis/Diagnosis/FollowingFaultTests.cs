@@ -238,4 +238,30 @@ public sealed class FollowingFaultTests
     public void A_node_that_already_refuses_commands_and_falls_silent_stood_still_or_was_cut_off() => Assert.Contains(
         Of("redis-frozen-while-it-refuses-commands").Incidents,
         incident => incident.Title.Contains("it stood still or was cut off"));
+
+    // Each server starts with an empty folder 5 s after the one before. Only the old ID of n3 is left with a vote.
+    [Fact]
+    public void Restarts_without_data_that_nobody_misses_are_an_incident_if_no_leader_follows()
+    {
+        var first = Of("consul-fast-rolling-restart-with-empty-folders").OngoingFirst[0];
+
+        Assert.Contains("came back without the state of Raft", first.Title);
+        Assert.Contains("peers.json", first.Advice);
+    }
+
+    // Only the clients name n3 as a server. Its start brought all keys back.
+    [Fact]
+    public void A_server_that_is_down_can_have_the_data_that_the_others_have_lost() => Assert.StartsWith(
+        "Data is lost unless it is still on n3",
+        Assert.Single(Of("consul-two-servers-return-empty-beside-a-dead-one").DataWarnings));
+
+    [Fact]
+    public void The_refusals_that_a_recovery_applies_again_are_no_new_incident() => Assert.DoesNotContain(
+        Of("consul-recovery-repeats-old-refusals").Causes, cause => cause.Kind == FaultKind.Rejected);
+
+    // On the other side, n4 had replaced n3, which alone had 182 acknowledged writes.
+    [Fact]
+    public void A_primary_that_is_cut_off_is_saved_before_the_network_is_repaired() => Assert.StartsWith(
+        "Before you repair the network, run SAVE on n3",
+        Assert.Single(Of("valkey-logs-of-a-zone-that-is-cut-off").Cautions));
 }
