@@ -8,13 +8,16 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class DeniedVotes
 {
     private const string OfEpoch = "it has a higher config epoch for those slots. CLUSTER FAILOVER FORCE is denied in "
-        + "the same way. Look up the slots in CLUSTER NODES there. If the primary of that replica has them, as after a "
-        + "swap of addresses, start it, or run CLUSTER FAILOVER TAKEOVER if it is lost. If another node has them, "
-        + $"promote nobody. {ShardRepairs.OnlySnapshot}";
+        + "the same way. Look up the slots in CLUSTER NODES there. If another node has them, promote nobody. If the "
+        + "primary of that replica has them, as after a swap of addresses, start it, or run CLUSTER FAILOVER TAKEOVER "
+        + $"if it is lost. {ShardRepairs.OnlySnapshot} That failover needs TAKEOVER too.";
 
     private const string OfPrimary = "it does not know its primary, as after CLUSTER FORGET. Until it does, CLUSTER "
         + "FAILOVER FORCE is denied too. If that primary is lost, and the replica has the keys, run CLUSTER FAILOVER "
         + "TAKEOVER there.";
+
+    private const string InPlaceOfForce = "FORCE can be denied too: see the note on the vote. If its conditions hold, "
+        + "run CLUSTER FAILOVER TAKEOVER wherever these steps say FORCE.";
 
     private const int MinSwapped = 2;
 
@@ -29,7 +32,7 @@ internal static class DeniedVotes
     /// <summary>Adds to the advice for a lasting fault that the forced failover in it can be denied.</summary>
     public static LikelyCause WithAdvice(LogFacts facts, LikelyCause incident) => incident.Period.Until is null
         && incident.Advice.Contains("FAILOVER FORCE", StringComparison.Ordinal) && DescribeDenial(facts).Any()
-            ? incident with { Advice = $"FORCE can be denied too: see the note on the vote.\n{incident.Advice}" }
+            ? incident with { Advice = AdviceSteps.Join(InPlaceOfForce, incident.Advice) }
             : incident;
 
     /// <summary>Returns a note if primaries have reached themselves, and no vote was denied yet.</summary>

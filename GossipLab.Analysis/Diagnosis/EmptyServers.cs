@@ -242,7 +242,9 @@ internal static class EmptyServers
         var unmet = rest.Where(server => IsMissedSince(facts, server, starts[^1].At)).Select(facts.NameOf).ToList();
         var hasLeader = facts.Log.Elections.Any(found => found.IsElection && found.At > starts[0].At
             && !unmet.Exists(name => name == LateElections.NameOfWinner(facts.Log, found)));
-        if (rest.Length > 0 && hasLeader && !HasFormedCluster(facts, starts[0]))
+        var mayHaveLed = rest.Any(server => !facts.OutagesOf(server).Any(outage => outage.IsOpen)
+            && facts.About(server, starts[^1].At, facts.End).Any(found => found.Kind == LogEventKind.Joined));
+        if (rest.Length > 0 && (hasLeader || mayHaveLed) && !HasFormedCluster(facts, starts[0]))
         {
             yield return new DataWarning(starts, $"Data may be lost: all servers but {facts.NamesOf(rest)} came back "
                 + $"without the state of Raft. If {facts.NamesOf(rest)} still had it, they got it from there: check "

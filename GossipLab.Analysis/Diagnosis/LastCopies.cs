@@ -79,6 +79,7 @@ internal static class LastCopies
             .. from member in gone
                let followed = StaleReplicas.FindPrimary(facts, member, facts.End)
                where !ReplicaCauses.IsPrimary(facts, member) && (followed is not { } known || empty.Contains(known))
+               where !state.Absent.Any(one => one.Member == member && StaleReplicas.HasSuccessor(facts, one))
                select member,
         ];
         if (empty.Length > 0 && down.Length > 0)

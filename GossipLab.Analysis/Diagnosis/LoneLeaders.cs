@@ -23,14 +23,17 @@ internal static class LoneLeaders
     /// <summary>Returns whether such a server steps down at once, as the first that it adds has a newer term.</summary>
     public static bool IsOverturned(LogFacts facts, LogEvent alone) => FindEnd(facts, alone) - alone.At <= Moment;
 
-    /// <summary>Returns the lines about elections, without those of such a moment as the only voter.</summary>
+    /// <summary>Returns the lines about elections, without those of such a term that the others have ended.</summary>
     public static LogEvent[] WithoutOverturnedTerms(LogFacts facts)
     {
-        var terms = FindElections(facts).Where(alone => IsOverturned(facts, alone)).ToList();
-        return [.. facts.Log.Elections.Where(found => !terms.Exists(alone => IsOfTerm(found, alone)))];
+        var terms = FindElections(facts)
+            .Where(alone => IsOverturned(facts, alone) || FindDeposal(facts, alone) is not null)
+            .Select(alone => (Alone: alone, End: FindEnd(facts, alone))).ToList();
+        return [.. facts.Log.Elections.Where(found => !terms.Exists(term => IsOfTerm(found, term.Alone, term.End)))];
 
-        static bool IsOfTerm(LogEvent line, LogEvent alone) => line.At >= alone.At && line.At - alone.At <= Moment
-            && (line.IsElection || (line.Kind == LogEventKind.LeadershipLost && line.Author == alone.Author));
+        static bool IsOfTerm(LogEvent line, LogEvent alone, TimeSpan? end) => line.IsElection
+            ? line.At >= alone.At && line.At - alone.At <= Moment
+            : line.Kind == LogEventKind.LeadershipLost && line.Author == alone.Author && line.At == end;
     }
 
     /// <summary>Returns whether a server has ended its search for a leader by becoming the only voter.</summary>
@@ -47,7 +50,7 @@ internal static class LoneLeaders
             from won in facts.Log.Elections.Where(found => found.Author == other).Where(RaftServers.IsOfLeader)
                 .TakeLast(MaxElections)
             where won.Kind == LogEventKind.LeadershipAcquired
-                && (LeadsBeside(facts, won, alone) || LeadsBeside(facts, alone, won))
+                && (LeadsBeside(facts, won, alone) || LeadsBeside(facts, alone, won) || Deposes(facts, won, alone))
             select (Alone: alone, Rival: won);
         return pairs.DistinctBy(pair => pair.Alone.Author).Select(pair => Describe(facts, pair.Alone, pair.Rival));
     }
@@ -170,6 +173,20 @@ internal static class LoneLeaders
             HasRescue = true,
         };
 
+    /// <summary>Warns if a server has led a cluster of its own, and follows the leader of the others since.</summary>
+    /// <remarks>It kept its own keys, and clients saw them when it was elected later.</remarks>
+    public static IEnumerable<DataWarning> DescribeOwnWrites(LogFacts facts) =>
+        from alone in FindElections(facts).TakeLast(1)
+        let end = FindDeposal(facts, alone)
+        where end is not null
+        let name = facts.AuthorOf(alone)
+        let step = facts.Next(alone.Author, LogEventKind.Started, alone.At) is { Number: 0 } ? ""
+            : " Until it starts with an empty data folder, and without bootstrap mode, each election can change which "
+                + "keys clients see. Before that, compare the keys with a stale read on each server."
+        select new DataWarning(alone.At, $"Data may be lost: {name} led a cluster of its own "
+            + $"{facts.Between(alone.At, end.GetValueOrDefault())}. Writes that it took then are on no other server, "
+            + $"and it can lack some of theirs.{step}");
+
     // A recovery from peers.json gives the same first line, but keeps the data.
     private static bool HasStartedEmpty(LogFacts facts, LogEvent alone) => !IsRecovery(facts, alone)
         && facts.Restarts.LastOf(one => one.Author == alone.Author && one.At <= alone.At) is { Number: 1 } start
@@ -264,7 +281,19 @@ internal static class LoneLeaders
     private static IEnumerable<LogEvent> FindElections(LogFacts facts) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
         .TakeLast(MaxElections).Where(alone => FindOthers(facts, alone).Length > 1)
         .Where(alone => !(FindAddition(facts, alone)?.At - alone.At <= Starting) || HasRival(facts, alone)
-            || IsOverturned(facts, alone));
+            || IsOverturned(facts, alone) || FindDeposal(facts, alone) is not null);
+
+    // It steps down as it adds the first other server, so that one had a newer term, and a cluster of its own.
+    private static TimeSpan? FindDeposal(LogFacts facts, LogEvent alone)
+    {
+        var lost = facts.Log.Elections.FirstOf(found =>
+            found.Kind == LogEventKind.LeadershipLost && found.Author == alone.Author && found.At > alone.At)?.At;
+        var isDeposed = lost == FindEnd(facts, alone) && (lost - FindAddition(facts, alone)?.At)?.Duration() <= Moment;
+        return isDeposed && !IsOverturned(facts, alone) && !IsRecovery(facts, alone) ? lost : null;
+    }
+
+    private static bool Deposes(LogFacts facts, LogEvent won, LogEvent alone) =>
+        FindDeposal(facts, alone) is { } end && won.At < end - Moment && !(FindEnd(facts, won) < end);
 
     // A leader has run on beside its new process, so it has not begun a new cluster. That one can be quiet since.
     private static bool HasRival(LogFacts facts, LogEvent alone) => !IsRecovery(facts, alone)
@@ -294,7 +323,7 @@ internal static class LoneLeaders
     private static int[] FindOthers(LogFacts facts, LogEvent alone) =>
     [
         .. facts.Servers.Where(server => server != alone.Author)
-            .Where(server => facts.About(server, TimeSpan.MinValue, alone.At).Any())
+            .Where(server => facts.About(server, TimeSpan.MinValue, FindDeposal(facts, alone) ?? alone.At).Any())
             .Where(server => FindPeers(facts, server).Overlaps(FindPeers(facts, alone.Author))),
     ];
 

@@ -205,7 +205,8 @@ internal static class LostService
 
         var later = causes.FindAll(other =>
             other.Members.Intersect(cause.Members).Any() && other.From >= restart - MaxElection);
-        if (later.Exists(one => one is { Kind: FaultKind.DemotedServer or FaultKind.SplitBrain, Period.Until: null }))
+        if (later.Exists(one => one is { Kind: FaultKind.DemotedServer or FaultKind.SplitBrain, Period.Until: null }
+            || (one.Kind == FaultKind.SplitBrain && one.From <= restart + MaxDetection)))
         {
             return "Even if you planned the restart, it came back with other settings: see its other incident.";
         }

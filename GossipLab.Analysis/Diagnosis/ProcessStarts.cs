@@ -41,6 +41,7 @@ internal sealed class ProcessStarts
             if (found.Kind == LogEventKind.Started && !isRepetition)
             {
                 var isKnown = knownSince[found.Author] < found.At - StartDuration
+                    || stops[found.Author]?.Kind == LogEventKind.Stopped
                     || (found.At - lastLoss <= MaxDowntime && IsResumed(found)) || FollowsRoutine(found)
                     || FollowsSnapshot(found) || IsMissedAt(found) || IsWelcomedBack(found);
                 if (isKnown && IsOfNewProcess(found, started[found.Author]) && !IsUnderNewName(found))

@@ -7,8 +7,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class SlowScripts
 {
-    private const string Advice = "If it still answers BUSY, run SCRIPT KILL or FUNCTION KILL. A script that has "
-        + "written can only be ended with SHUTDOWN NOSAVE. The quoted line names the script.";
+    private const string Advice = "If it still answers BUSY, run SCRIPT KILL or FUNCTION KILL. The quoted line names "
+        + "the script.\nA script that has written can only be ended with SHUTDOWN NOSAVE. Before you end a primary so, "
+        + "run CLUSTER FAILOVER FORCE on its replica, and see it take over. Otherwise the primary can return empty or "
+        + "with an old snapshot, and the replica copies that.";
 
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(3);

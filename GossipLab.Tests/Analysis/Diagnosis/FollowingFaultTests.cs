@@ -264,4 +264,40 @@ public sealed class FollowingFaultTests
     public void A_primary_that_is_cut_off_is_saved_before_the_network_is_repaired() => Assert.StartsWith(
         "Before you repair the network, run SAVE on n3",
         Assert.Single(Of("valkey-logs-of-a-zone-that-is-cut-off").Cautions));
+
+    // n1 was restarted 2 s after its shutdown, with which its rotated log begins.
+    [Fact]
+    public void A_start_seconds_after_a_shutdown_is_a_restart_also_at_the_beginning_of_a_log() => Assert.Contains(
+        Of("consul-bootstrap-mode-behind-a-late-network").Causes, cause => cause.Kind == FaultKind.Shutdown);
+
+    // n1 took three writes in the 6 s until its network came up. They were on no other server afterward.
+    [Fact]
+    public void A_server_that_steps_down_as_it_meets_the_others_has_led_a_cluster_of_its_own()
+    {
+        var diagnosis = Of("consul-bootstrap-mode-behind-a-late-network");
+
+        Assert.Contains(diagnosis.Causes, cause => cause.Kind == FaultKind.SplitBrain);
+        Assert.Contains("n1 led a cluster of its own", Assert.Single(diagnosis.DataWarnings));
+    }
+
+    // n3 led until its own restart, and n1 and n2 had the only copies afterward.
+    [Fact]
+    public void Emptied_servers_can_have_their_data_from_one_without_a_log_that_they_have_met()
+    {
+        var lines = LinesOf("sequences/consul-fast-rolling-restart-with-empty-folders");
+
+        var diagnosis = Diagnose(TextOf(lines.Where(line => line.Author != "n3")));
+
+        Assert.Contains("they got it from there", Assert.Single(diagnosis.DataWarnings));
+    }
+
+    // SHUTDOWN NOSAVE and a start emptied the shard. With the failover first, no key was lost.
+    [Fact]
+    public void A_primary_that_a_script_blocks_is_replaced_before_it_is_ended() => Assert.Contains(
+        "run CLUSTER FAILOVER FORCE on its replica", Assert.Single(Of("valkey-slow-script").Causes).Steps[^1]);
+
+    [Fact]
+    public void A_primary_that_was_replaced_is_not_taken_for_a_replica_of_the_empty_node_at_its_address() =>
+        Assert.DoesNotContain(Of("valkey-empty-node-replaces-a-primary-and-its-log").Notes,
+            note => note.Contains("was a replica of", StringComparison.Ordinal));
 }

@@ -247,6 +247,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         "NOAUTH" => "the node needs a password",
         "WRONGPASS" => "the user or the password is wrong",
         "NOPERM" => "the user needs the permission +cluster|nodes",
+        "BUSY" => "a script blocks the node, so its requests fail. If SCRIPT KILL cannot end it, run CLUSTER FAILOVER "
+            + "FORCE on its replica before SHUTDOWN NOSAVE: that one can otherwise copy an empty primary",
         "ERR" when error.Contains("cluster support disabled", StringComparison.Ordinal) =>
             "this Redis server is not part of a cluster",
         _ => $"the node refused the question: {PollText.Clean(error)}",

@@ -331,6 +331,7 @@ public sealed class RedisNodeListTests
     [InlineData("-NOAUTH Authentication required.\r\n+OK\r\n", "the node needs a password")]
     [InlineData("-ERR This instance has cluster support disabled\r\n+OK\r\n", "not part of a cluster")]
     [InlineData("-NOPERM this user has no permissions to run the 'cluster|nodes' command\r\n", "+cluster|nodes")]
+    [InlineData("-BUSY Valkey is busy running a script.\r\n", "FORCE on its replica before SHUTDOWN NOSAVE")]
     [InlineData("HTTP/1.1 400 Bad Request\r\n", "is not Redis")]
     [InlineData("", "is not Redis")]
     [InlineData("$2\r\nab", "is not Redis")]
