@@ -468,8 +468,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             {
                 _ when facts.FormerServers.Count >= facts.MissingServers => "",
                 _ when facts.LeftServers.Count + facts.FormerServers.Count >= facts.MissingServers =>
-                    " The missing one can have failed and been removed, which leaves no name. Unless it was "
-                    + $"replaced, one that has left or was removed also counts as missing: {Join(facts.LeftServers)}.",
+                    " It can be any member that has failed and was removed, since the list then lacks its role. A "
+                    + $"server that has left counts too, unless it was replaced: {Join(facts.LeftServers)}.",
                 { Left.Count: > 0 } => $" One that was started as a client counts as missing too.{names}",
                 _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
                     + "for it in the logs. One that was started as a client counts as missing too.",

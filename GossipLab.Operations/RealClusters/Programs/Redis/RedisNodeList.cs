@@ -153,7 +153,8 @@ internal sealed class RedisNodeList(string address)
     private static string? DescribeLostAddress(List<RedisNodeLine> nodes, RedisNodeLine self) =>
         nodes.Find(node => node.Slots == 0 && node.Flags.Contains("noaddr") && !node.Flags.Contains("fail")) is { } lost
             ? $"{self.Id[..NameLetters]} has lost the address of {lost.Id[..NameLetters]} (noaddr). If that node "
-                + "runs, give its address to CLUSTER MEET there. If it is gone, run CLUSTER FORGET."
+                + "runs with this id (CLUSTER MYID), give its address to CLUSTER MEET there. Otherwise run CLUSTER "
+                + "FORGET; a replica that is back with a new id needs CLUSTER MEET and CLUSTER REPLICATE."
             : null;
 
     // Redirects and CLUSTER SLOTS then have "?" as the host.

@@ -377,7 +377,7 @@ public sealed class ClusterVerdictTests
 
     [Fact]
     public void A_server_that_is_missing_because_it_has_left_is_named() => Assert.EndsWith(
-        "counts as missing: n2.",
+        "counts too, unless it was replaced: n2.",
         ClusterVerdict.Of([], new ClusterFacts { MissingServers = 1, LeftServers = ["n2"] }).Text);
 
     [Fact]
