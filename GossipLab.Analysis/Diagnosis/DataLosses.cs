@@ -23,8 +23,7 @@ internal static class DataLosses
         if (loads.Count > 0)
         {
             var what = "dropped all keys and copied a primary that had none, so neither has them in memory."
-                + $"{NamePrimaries(facts, loads)} Check INFO keyspace, and keep backups from being overwritten."
-                + DescribeRestore(facts, loads);
+                + $"{NamePrimaries(facts, loads)} Check INFO keyspace, and keep backups from being overwritten.";
             warnings.Add(WarnOfEmptyShard(facts, loads, what));
         }
 
@@ -130,9 +129,11 @@ internal static class DataLosses
             _ => $"{takeovers.Count} failovers {facts.Between(takeovers[0], takeovers[^1])}",
         };
         var unknown = failovers is null ? "" : $" No known line tells whether {failovers} lost any.";
+        var reload = facts.DataWarnings.Exists(one => one is { Extent: LossExtent.Shard, IsReloaded: false })
+            ? "" : " Keys were loaded later: restored ones, or only newer ones.";
         var extent = facts.DataWarnings.Max(warning => warning.Extent) switch
         {
-            LossExtent.Shard => "One or more shards lost all their keys, if they had any.",
+            LossExtent.Shard => $"One or more shards lost all their keys, if they had any.{reload}",
             LossExtent.PerhapsAll when facts.Log.Program.ReportsProbes => "That can be all keys.",
             LossExtent.PerhapsAll => "That can be all keys of a shard.",
             _ => "That can include writes from long before.",
@@ -245,7 +246,11 @@ internal static class DataLosses
     {
         var claim = IsFinal(facts, lines) ? "Data is lost, unless the shard was empty before" : "Data may be lost";
         var extent = lines.Exists(line => IsFinal(facts, [line])) ? LossExtent.Shard : LossExtent.PerhapsAll;
-        return new DataWarning(lines, $"{claim}: {ListWithTimes(facts, lines)} {what}") { Extent = extent };
+        return new DataWarning(lines, $"{claim}: {ListWithTimes(facts, lines)} {what}{DescribeRestore(facts, lines)}")
+        {
+            Extent = extent,
+            IsReloaded = lines.TrueForAll(line => FindReload(facts, line) is not null),
+        };
     }
 
     /// <summary>Returns whether no replica or file seems to have kept what some starts or copies lack.</summary>
@@ -258,12 +263,14 @@ internal static class DataLosses
     public static string ListWithTimes(LogFacts facts, List<LogEvent> lines) =>
         LogFacts.List(lines.ConvertAll(line => $"{facts.NameOf(line.Author)} at {facts.TimeOf(line.At)}"));
 
+    private static LogEvent? FindReload(LogFacts facts, LogEvent loss) => facts.By(loss.Author, loss.At, facts.End)
+        .LastOf(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing)
+        is { Kind: LogEventKind.LoadedKeys } load ? load : null;
+
     // No line tells which keys were loaded.
     private static string DescribeRestore(LogFacts facts, List<LogEvent> losses)
     {
-        var loads = losses.Select(loss => facts.By(loss.Author, loss.At, facts.End)
-                .LastOf(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing))
-            .OfType<LogEvent>().Where(load => load.Kind == LogEventKind.LoadedKeys).Distinct().ToList();
+        var loads = losses.Select(loss => FindReload(facts, loss)).OfType<LogEvent>().Distinct().ToList();
         return loads.Count == 0 ? " The guide \"Watching a running cluster\" tells how to restore a shard from a file."
             : $" Later, {ListWithTimes(facts, loads)} loaded keys again: restored ones, or only those written since.";
     }
@@ -328,7 +335,7 @@ internal static class DataLosses
         if (turns[0].Kind != LogEventKind.Promoted)
         {
             return WarnOfEmptyShard(facts, turns, "copied a primary that had no keys, after both had restarted. Check "
-                + $"INFO keyspace, and keep backups from being overwritten.{DescribeRestore(facts, turns)}");
+                + "INFO keyspace, and keep backups from being overwritten.");
         }
 
         var isOverwritten = turns.TrueForAll(won => CopyRequests.FindServed(facts, won.Author, won.At) is not null)

@@ -15,6 +15,9 @@ internal sealed record DataWarning(TimeSpan At, string Text)
     /// <summary>How much it can be about. Default: some writes.</summary>
     public LossExtent Extent { get; init; }
 
+    /// <summary>Whether each node that lost its keys has loaded some since, which can be restored ones.</summary>
+    public bool IsReloaded { get; init; }
+
     /// <summary>Whether the text says how to save keys that a node may still have.</summary>
     public bool HasRescue { get; init; }
 }

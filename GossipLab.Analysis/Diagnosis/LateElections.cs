@@ -90,10 +90,18 @@ internal sealed class LateElections
 
         return HasTermEnded(winner, term, report) || (IsSilentAndFailed(winner, report.At) && !IsBehindCut(report))
             || StaysFailedForAuthor(winner, report) || RefusesAround(winner, report.At)
-            || (term is null && BeginsWithoutLeading(winner, report))
+            || (term is null && BeginsWithoutLeading(winner, report)) || HadMissedEndedTerm(winner, term, report)
             || ((MayBeOld(report) || IsRepeatedAfterRestart(report, winner))
                 && Misses.Of(report.Author, report.At + Moment, report.At + MaxQuiet).Any());
     }
+
+    // A member reports each election once. One that has not yet reported the last one of the winner does so now.
+    private bool HadMissedEndedTerm(int winner, LogEvent? term, LogEvent report) =>
+        term is { Kind: LogEventKind.LeadershipLost } end && report.At - end.At > Ending
+        && _terms.Of(winner, TimeSpan.MinValue, end.At).LastOf(one => one.Kind == LogEventKind.LeadershipAcquired)
+            is { } won && _log.Members[report.Author].First < won.At
+        && !Reports.Of(report.Author, won.At - MaxSkew, report.At)
+            .Any(one => one != report && FindWinner(one) == winner);
 
     // The winner's log lacks the election, and only members that are catching up report it now.
     private bool MayBeOld(LogEvent report) => FindWinner(report) is { } winner

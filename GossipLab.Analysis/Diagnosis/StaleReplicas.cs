@@ -47,14 +47,16 @@ internal static class StaleReplicas
     public static LikelyCause WithRescue(LogFacts facts, LikelyCause incident, EndState state)
     {
         var isReplaced = incident.Kind is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown
-            && incident.Affected is [var node]
-            && state.Absent.Any(one => one.Member == node && one.Kind == Absence.Down && MayBeReplaced(facts, one));
+            && incident.Affected.Count > 0 && incident.Affected.All(node =>
+                state.Absent.Any(one => one.Member == node && one.Kind == Absence.Down && MayBeReplaced(facts, one)));
+        var rescue = incident.Affected.Count == 1
+            ? "If its last writes matter, copy its files before it runs again: it can then drop those that its "
+                + "successor did not get."
+            : "If their last writes matter, copy the data files before they run again: they can then drop those that "
+                + "their successors did not get.";
         var isLossless = ReplicaCauses.IsHandover(facts, incident);
-        return !isReplaced || isLossless || DataLosses.IsWarnedOf(facts, incident.From) ? incident : incident with
-        {
-            Advice = AdviceSteps.Join("If its last writes matter, copy its files before it runs again: it can then "
-                + "drop those that its successor did not get.", incident.Advice),
-        };
+        return !isReplaced || isLossless || DataLosses.IsWarnedOf(facts, incident.From)
+            ? incident : incident with { Advice = AdviceSteps.Join(rescue, incident.Advice) };
     }
 
     /// <summary>Returns whether commands are refused while the primary of a replica is down and not replaced.</summary>

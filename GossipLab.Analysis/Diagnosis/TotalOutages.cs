@@ -203,11 +203,21 @@ internal static class TotalOutages
     }
 
     // Replicas that start first serve no writes, and do not take over.
-    private static string DescribeTimeWithoutPrimary(LogFacts facts, List<LogEvent> starts, TimeSpan from) =>
-        starts.FirstOf(one => !(facts.Next(one.Author, LogEventKind.Following, one.At)?.At <= one.At + Starting))
-            is { } first && first.At - starts[0].At > Starting
-        && !facts.Within(from, first.At).Any(found => found.Kind == LogEventKind.Promoted)
-            ? $" Only replicas ran until {facts.TimeOf(first.At)}, so writes failed for "
-                + $"{LogFacts.AtLeast(first.At - from)}."
-            : "";
+    private static string DescribeTimeWithoutPrimary(LogFacts facts, List<LogEvent> starts, TimeSpan from)
+    {
+        var primaries = starts.FindAll(one =>
+            !(facts.Next(one.Author, LogEventKind.Following, one.At)?.At <= one.At + Starting));
+        if (primaries is not [var first, ..] || first.At - starts[0].At <= Starting || HasFailover(first))
+        {
+            return "";
+        }
+
+        var last = primaries[^1];
+        var rest = last.At - first.At <= Starting || HasFailover(last) ? ""
+            : $" The last primary, {facts.AuthorOf(last)}, was away for {LogFacts.AtLeast(last.At - from)}.";
+        return $" Only replicas ran until {facts.TimeOf(first.At)}, so writes failed for "
+            + $"{LogFacts.AtLeast(first.At - from)}.{rest}";
+
+        bool HasFailover(LogEvent start) => facts.Within(from, start.At).Any(one => one.Kind == LogEventKind.Promoted);
+    }
 }

@@ -300,4 +300,24 @@ public sealed class FollowingFaultTests
     public void A_primary_that_was_replaced_is_not_taken_for_a_replica_of_the_empty_node_at_its_address() =>
         Assert.DoesNotContain(Of("valkey-empty-node-replaces-a-primary-and-its-log").Notes,
             note => note.Contains("was a replica of", StringComparison.Ordinal));
+
+    // n3 led for a moment at 13:45:38, which n1 hears of only at 13:46:15, just after it has stepped down itself.
+    [Fact]
+    public void The_first_report_of_a_term_that_has_ended_is_no_new_election() => Assert.Contains(
+        Of("consul-moved-servers-report-an-ended-term").Interruptions,
+        one => one.IsOngoing && one.Text.Contains("no election follows", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_headline_says_that_an_emptied_shard_has_loaded_keys_again() => Assert.Contains(
+        "Keys were loaded later", Of("redis-emptied-shard-is-restored-before-a-cold-start").State?.Headline);
+
+    [Fact]
+    public void A_cold_start_lasts_until_the_last_primary_is_back() => Assert.EndsWith(
+        "The last primary, n3, was away for at least 35.5 s.",
+        Of("redis-emptied-shard-is-restored-before-a-cold-start").Interruptions[0].Text);
+
+    [Fact]
+    public void The_files_of_several_replaced_primaries_are_copied_before_their_start() => Assert.Contains(
+        Of("redis-two-takeovers").Causes,
+        cause => cause.Advice.StartsWith("If their last writes matter", StringComparison.Ordinal));
 }
