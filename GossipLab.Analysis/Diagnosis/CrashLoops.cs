@@ -18,6 +18,7 @@ internal static class CrashLoops
     {
         var loop = facts.Problems.Where(found => found.Kind == LogEventKind.Started).GroupBy(found => found.Author)
             .SelectMany(starts => LogFacts.Split([.. starts], MaxPause))
+            .Select(starts => WithoutSingleOutageOfAll(facts, starts))
             .Where(starts => IsLoop(facts, starts.FindAll(IsShown)))
             .MinBy(starts => starts[0].At);
         if (loop is not [var first, .., var last])
@@ -78,6 +79,11 @@ internal static class CrashLoops
     /// <summary>Returns whether an incident is such a loop, and its process says that the disk is the reason.</summary>
     public static bool IsOfDisk(LogFacts facts, LikelyCause cause) =>
         cause.Kind == FaultKind.CrashLoop && CannotWrite(facts, cause.Members[0], cause.From, cause.To);
+
+    // A loss of power of all members is an incident of its own, and does not continue the crashes of one.
+    private static List<LogEvent> WithoutSingleOutageOfAll(LogFacts facts, List<LogEvent> starts) =>
+        starts.FindAll(start => TotalOutages.FindCrashedWith(facts, start).Count > 0) is [var common]
+            ? [.. starts.Except([common])] : starts;
 
     // The last process outlives the verdict of a few, whom the others list as failed.
     private static bool IsOfOtherSide(LogFacts facts, LogOutage outage) => outage.IsOpen

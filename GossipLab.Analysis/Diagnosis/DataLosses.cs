@@ -136,7 +136,7 @@ internal static class DataLosses
             LossExtent.Shard => $"One or more shards lost all their keys, if they had any.{reload}",
             LossExtent.PerhapsAll when facts.Log.Program.ReportsProbes => "That can be all keys.",
             LossExtent.PerhapsAll => "That can be all keys of a shard.",
-            _ => "That can include writes from long before.",
+            _ => "It can be from before that time.",
         };
         var canBeSaved = facts.DataWarnings.Exists(warning => warning.HasRescue)
             || IgnoredFiles.FindStarts(facts).Any();

@@ -97,7 +97,11 @@ internal static class DividedViews
     /// <summary>Says which of the failed members ran after the verdict.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, List<AbsentMember> absent)
     {
-        int[] running = [.. FindOutlived(facts, absent).Select(outage => outage.Member).Order()];
+        int[] running =
+        [
+            .. FindOutlived(facts, absent).Select(outage => outage.Member)
+                .Where(member => FailedStarts.FindError(facts, member) is null).Order(),
+        ];
         if (running.Length > 0)
         {
             yield return $"{facts.NamesOf(running)} still ran after being listed as failed"

@@ -76,7 +76,7 @@ internal static class FailedStarts
     /// <summary>Puts the error before the advice of an incident that lasts.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
-        if (cause.Period.Until is not null || cause.Kind == FaultKind.OverloadedMember)
+        if (cause.Period.Until is not null || cause.Kind == FaultKind.OverloadedMember || IsOvertaken(facts, cause))
         {
             return cause;
         }
@@ -115,6 +115,11 @@ internal static class FailedStarts
 
         return cause with { Advice = AdviceSteps.Join(steps) };
     }
+
+    // Its members have been missed since it was last seen, and that incident has their errors.
+    private static bool IsOvertaken(LogFacts facts, LikelyCause cause) =>
+        cause.Period.LastSeen is { } seen && !Consistency.IsEnd(cause) && cause.Kind != FaultKind.CrashLoop
+        && cause.Members.All(member => facts.OutagesOf(member).Any(outage => outage.IsOpen && outage.From > seen));
 
     /// <summary>Returns the errors of the members that are in no incident that lasts.</summary>
     public static IEnumerable<string> FindNotes(LogFacts facts, IEnumerable<LikelyCause> incidents) => facts.Authors

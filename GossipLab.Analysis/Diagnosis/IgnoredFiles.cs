@@ -25,7 +25,8 @@ internal static class IgnoredFiles
         {
             yield return $"Copy appendonlydir of {NamesOf(withFile)} now: it may still have the keys. The process "
                 + "before had an append-only file, and this one has not loaded it. A start with appendonly loads it, "
-                + "but CONFIG SET appendonly yes overwrites it.";
+                + "and drops the writes since: first run SAVE and copy dump.rdb. CONFIG SET appendonly yes overwrites "
+                + "the old file.";
         }
 
         if (starts.FindAll(start => MissesSnapshot(facts, start)) is [_, ..] elsewhere)

@@ -36,7 +36,7 @@ internal static class PlainFailovers
             + "run SAVE there and copy its files before you repair the network.";
         yield return $"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
             + $"{facts.TimeOf(won.At)} are lost{condition}. {DescribeLead(facts, won)}"
-            + DescribeEarlier(facts, takeovers[..^1]) + DescribeUnseenCopy(facts, won) + rescue;
+            + DescribeEarlier(facts, takeovers[..^1], won) + DescribeUnseenCopy(facts, won) + rescue;
     }
 
     /// <summary>Returns whether the process before the present one of a node ended with its replicas in sync.</summary>
@@ -59,13 +59,24 @@ internal static class PlainFailovers
     public static bool HasRescue(LogFacts facts) => Find(facts) is [.., var won] && MayStillRun(facts, won);
 
     // After a restart from a snapshot, the winner can be behind although it had all writes.
-    private static string DescribeLead(LogFacts facts, LogEvent won) => facts.Log.Side
+    private static bool WasBehind(LogFacts facts, LogEvent won) => facts.Log.Side
         .Of(LogEventKind.ReplicaMayBeAhead).Any(line => line.Author == won.Author && line.At >= won.At
-            && !(facts.Next(won.Author, LogEventKind.Started, won.At)?.At <= line.At))
-            ? "The old primary was ahead (\"Requested offset for second ID\"), by writes or only by its pings."
-            : "No known line tells whether there were any.";
+            && !(facts.Next(won.Author, LogEventKind.Started, won.At)?.At <= line.At));
 
-    private static string DescribeEarlier(LogFacts facts, List<LogEvent> takeovers) => takeovers.Count switch
+    private static string DescribeLead(LogFacts facts, LogEvent won) => WasBehind(facts, won)
+        ? "The old primary was ahead (\"Requested offset for second ID\"), by writes or only by its pings."
+        : "No known line tells whether there were any.";
+
+    private static string DescribeEarlier(LogFacts facts, List<LogEvent> takeovers, LogEvent last)
+    {
+        var byLead = takeovers.ToLookup(won => WasBehind(facts, won) == WasBehind(facts, last));
+        List<LogEvent> others = [.. byLead[false].TakeLast(MaxTold)];
+        var rest = others.Count == 0 ? "" : $" Such writes are also lost for {ListWithTimes(facts, others)}"
+            + $"{ConditionOf(facts, others)}. {DescribeLead(facts, others[^1])}";
+        return DescribeSame(facts, [.. byLead[true]]) + rest;
+    }
+
+    private static string DescribeSame(LogFacts facts, List<LogEvent> takeovers) => takeovers.Count switch
     {
         0 => "",
         <= MaxTold => $" The same holds for {ListWithTimes(facts, takeovers)}{ConditionOf(facts, takeovers)}.",

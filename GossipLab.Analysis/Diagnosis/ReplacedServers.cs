@@ -77,26 +77,34 @@ internal static class ReplacedServers
         };
     }
 
-    /// <summary>Adds to the lasting end of a server that a new one has come, if no log has the voters.</summary>
+    /// <summary>Adds to the lasting end of a server that a new one has come, if no log shows a replacement.</summary>
     public static LikelyCause WithNewcomer(LogFacts facts, LikelyCause incident, EndState state)
     {
         if (incident is not { Members: [var old], Period.Until: null } || !Consistency.IsEnd(incident)
-            || !facts.Servers.Contains(old) || facts.Log.Elections.LastOrNull() is { IsElection: false }
-            || facts.Log.VoteChanges.Any(change => change.At > incident.Period.From))
+            || !facts.Servers.Contains(old) || facts.Log.Elections.LastOrNull() is { IsElection: false })
         {
             return incident;
         }
 
-        var newcomers = facts.Servers.FindAll(server => state.Absent.All(one => one.Member != server)
-            && facts.About(server).FirstOrNull() is { Kind: LogEventKind.Started, Number: 0 } first
-            && first.At > incident.Period.From && facts.Starts.BeginsLog(first)
-            && facts.About(server).Any(found => found.Kind == LogEventKind.Joined && found.Author != server));
+        var changes = facts.Log.VoteChanges.Where(change => change.At > incident.Period.From).ToList();
+        var newcomers = facts.Servers.Except(state.Absent.Select(one => one.Member))
+            .Where(server => changes.Count == 0 ? HasStartedNew(server) : HasGotFirstVote(server)).ToList();
         return newcomers is not [var newcomer] ? incident : incident with
         {
             Advice = AdviceSteps.Join($"The new server {facts.NameOf(newcomer)} has joined since. If it replaces "
                 + $"{facts.NameOf(old)}, and \"consul operator raft list-peers\" shows it as a voter, "
                 + $"{facts.NameOf(old)} need not be started again.", incident.Advice),
         };
+
+        bool HasStartedNew(int server) =>
+            facts.About(server).FirstOrNull() is { Kind: LogEventKind.Started, Number: 0 } first
+            && first.At > incident.Period.From && facts.Starts.BeginsLog(first)
+            && facts.About(server).Any(found => found.Kind == LogEventKind.Joined && found.Author != server);
+
+        // A tail can lack the removal of the old server, and the start of the new one.
+        bool HasGotFirstVote(int server) => facts.About(server).FirstOrNull()?.At > incident.Period.From
+            && changes.Exists(change => change.Kind == LogEventKind.VoterAdded && change.Subject == server
+                && change.Number >= RaftServers.UsualMinimum && change.Number % 2 == 1);
     }
 
     // A server that came with the old one, or before its crash, was meant to run beside it.

@@ -114,7 +114,8 @@ internal static class StoppedProcesses
     // A restart shows that the process ended, but not when.
     private static IEnumerable<LogEvidence> FindEarlierHang(LogFacts facts, List<ProcessEnd> ends) =>
         from end in ends.Where(end => end is { Kind: EndKind.Restarted, Outage: not null }).Take(MaxCitedEnds)
-        where !facts.Log.Program.ReportsProbes && !facts.Within(end.From - InTurn, end.From)
+        where !facts.Log.Program.ReportsProbes && end.Restart?.At > end.From
+        where !facts.Within(end.From - InTurn, end.From)
             .Any(found => OwnLines.ClosesWith(facts, found, end.Member))
         select new LogEvidence($"No known line shows that {facts.NameOf(end.Member)} had ended when it was first "
             + "missed. It may have hung, or its machine may have been away.", []);

@@ -193,7 +193,7 @@ internal static class TotalOutages
 
         var guess = starts.Exists(start => WasMissedBefore(facts, start, back))
             ? "been down at once, although some were missed earlier"
-            : "stopped together, and stayed down until their own start. The logs do not tell when they stopped";
+            : "stopped together, and stayed down until their own start. A kill leaves no line with its time";
         return new Interruption(members, back, back, IsOngoing: false)
         {
             Basis = TimeBasis.Open,

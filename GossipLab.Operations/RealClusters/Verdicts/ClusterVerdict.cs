@@ -328,7 +328,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     // They can also have refused the question, or may not be asked.
     private static string? SilenceNote(IReadOnlyList<MemberReading> members) => members
         .Where(member => member.Condition == MemberCondition.Silent).Select(member => member.Refusal).Distinct()
-        .ToList() is [{ } problem] ? $"The reason: {problem.TrimEnd('.')}." : null;
+        .ToList() is [{ } problem] ? $"Why the question of GossipLab failed: {problem.TrimEnd('.')}." : null;
 
     // A member that is cut off takes all others for failed, and whoever asks it can be on its side.
     private static string? LoneViewNote(IReadOnlyList<MemberReading> members) =>

@@ -111,7 +111,7 @@ public sealed class AfterCutTests
     {
         var diagnosis = Of("valkey-writes-in-the-first-second-of-a-cut");
 
-        Assert.Contains("lost between 10:36:30 and 10:36:43. That can include writes", diagnosis.State?.Headline);
+        Assert.Contains("lost between 10:36:30 and 10:36:43. It can be from before", diagnosis.State?.Headline);
         Assert.Contains("1.5 times cluster-node-timeout after the cut", diagnosis.DataWarnings[0]);
     }
 

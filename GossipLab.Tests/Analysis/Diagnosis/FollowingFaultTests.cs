@@ -320,4 +320,31 @@ public sealed class FollowingFaultTests
     public void The_files_of_several_replaced_primaries_are_copied_before_their_start() => Assert.Contains(
         Of("redis-two-takeovers").Causes,
         cause => cause.Advice.StartsWith("If their last writes matter", StringComparison.Ordinal));
+
+    [Fact]
+    public void Two_kills_and_a_later_loss_of_power_are_no_crash_loop() => Assert.DoesNotContain(
+        Of("consul-two-kills-before-a-loss-of-power").Causes, cause => cause.Kind == FaultKind.CrashLoop);
+
+    // The link from n1 to n5 was repaired 10 s before n1 was killed, and its file of Raft damaged.
+    [Fact]
+    public void The_advice_for_damaged_data_is_not_that_for_an_earlier_fault_of_the_network()
+    {
+        var diagnosis = Of("consul-cut-link-before-damaged-data");
+
+        Assert.Single(diagnosis.Incidents, one => one.Advice.Contains("is damaged", StringComparison.Ordinal));
+        Assert.DoesNotContain("still ran", diagnosis.State?.Text);
+    }
+
+    [Fact]
+    public void A_tail_with_the_vote_of_a_new_server_says_that_the_old_one_may_be_replaced() => Assert.Contains(
+        "If it replaces n3", Of("consul-tails-after-a-replacement").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void A_second_failover_does_not_hide_that_the_primary_of_the_first_was_ahead() => Assert.Contains(
+        "for n5 at 14:07:44. The old primary was ahead", Of("redis-second-failover-after-a-freeze").Notes[0]);
+
+    [Fact]
+    public void A_node_that_is_flagged_only_after_its_restart_has_not_hung_until_then() => Assert.DoesNotContain(
+        Of("valkey-power-loss-takes-one-id").Causes.SelectMany(cause => cause.Against),
+        evidence => evidence.Text.StartsWith("No known line shows that n2 had ended", StringComparison.Ordinal));
 }

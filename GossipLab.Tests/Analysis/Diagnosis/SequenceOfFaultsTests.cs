@@ -21,13 +21,13 @@ public sealed class SequenceOfFaultsTests
     [Theory]
     [InlineData("redis-cut-off-then-shutdown",
         "r1 is down (since 09:14:45; missed already at 09:14:29, and not back since). Data may have been lost "
-        + "at 09:14:28. That can include writes from long before. "
+        + "at 09:14:28. It can be from before that time. "
         + "Some may not be gone yet: save it before any repair, as the note says.")]
     [InlineData("consul-cut-off-then-shutdown",
         "c3 is down (since 09:14:51; missed already at 09:14:28, and not back since).")]
     [InlineData("redis-cut-off-then-replaced",
         "r1 is back under a new id (since 09:12:44). Data may have been lost at 09:12:34. "
-            + "That can include writes from long before.")]
+            + "It can be from before that time.")]
     [InlineData("consul-frozen-then-shutdown", "c3 has left or was shut down (since 09:23:30). Of 3 servers, that "
         + "leaves c1 and c2. Writes need a majority of the voters, so bring the others back before you stop a further "
         + "one.")]

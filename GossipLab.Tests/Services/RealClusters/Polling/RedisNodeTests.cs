@@ -183,7 +183,7 @@ public sealed class RedisNodeTests
         await watch.FindAsync(hidden, nodes.AddressOf(1), nodes.AddressOf(2));
 
         await watch.UntilAsync(() => watch.Verdict.Text.Contains($"No member answers at {hidden}, which you entered")
-            && watch.Verdict.Text.Contains("The reason: the user needs the permission", StringComparison.Ordinal));
+            && watch.Verdict.Text.Contains("failed: the user needs the permission", StringComparison.Ordinal));
         await nodes.RunAsync(0, "ACL", "SETUSER", "default", "+@all");
 
         await watch.UntilAsync(() => watch.Verdict.Text == "All 3 members answer and agree.");
