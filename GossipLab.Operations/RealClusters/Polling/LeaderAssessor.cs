@@ -75,7 +75,7 @@ internal sealed class LeaderAssessor
             // Agents and servers need that port too.
             _ when _running.Exists(server => server.Answer is { Problem: not null, IsRejected: false }) =>
                 new(VerdictKind.Unknown, $"GossipLab does not reach the RPC port of every server{_place}. If the "
-                    + "members do not either, writes fail.") { LacksAccess = true },
+                    + "members do not either, some or all writes fail.") { LacksAccess = true },
             _ when _answering.Count < _running.Count =>
                 new(VerdictKind.Unknown, $"GossipLab cannot ask every server{_place} for its leader.")
                 {

@@ -348,9 +348,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     // The obvious repair can destroy the last copy of some keys.
     private static string? RescueNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
     {
-        { Unlinked: [_, ..] } when AllAnswer(members) => "Save both the replica and its primary, and copy the files, "
-            + "before you repair the link or fail over: either step drops what only one has, and the one with fewer "
-            + "keys can have writes that the other lacks.",
+        { Unlinked: [_, ..] } when AllAnswer(members) => "Before you repair the link or fail over, copy the data files "
+            + "of the replica and its primary. Then run SAVE on both, and keep those files too: the repair drops what "
+            + "only one has, and the one with fewer keys can have writes that the other lacks.",
         _ when AllAnswer(members) => null,
         { Outage: not null } or { Unlinked: [_, ..] } => "Before you start a node or repair the network, copy the data "
             + "files of its shard. Then run SAVE on those of its nodes that still run, and copy that file too: a node "

@@ -256,7 +256,7 @@ public sealed class ClusterVerdictTests
         _answer = _answer with { IsLinkDown = true };
 
         Assert.Matches("^Unknown: The members agree, but a replica and its primary may have different keys. Replicas "
-            + "whose link to their primary is down: n0, n1. Save both the replica .*$", TextOf(Round([])));
+            + "whose link to their primary is down: n0, n1. Before .* SAVE on both.*$", TextOf(Round([])));
     }
 
     [Theory]

@@ -300,7 +300,7 @@ public sealed class LeaderVerdictTests
     public void A_blocked_port_is_not_healthy_and_is_tried_again()
     {
         Assert.Equal("Unknown: GossipLab does not reach the RPC port of every server. If the members do not either, "
-            + $"writes fail. The leader was not checked. RPC to 10.0.0.0:8300 failed: blocked. {Hint}",
+            + $"some or all writes fail. The leader was not checked. RPC to 10.0.0.0:8300 failed: blocked. {Hint}",
             Lasting(Blocked, Blocked, Blocked));
         Assert.Equal(VerdictKind.Unknown, After(10, Names(0), Names(0), Blocked).Kind);
         Assert.Equal(VerdictKind.Down, After(10, None, None, None).Kind);
