@@ -53,8 +53,9 @@ internal static class DestructiveRepairs
         ];
         var isTold = diagnosis.Incidents.Where(IsOpen).Any(HasOwnRescue);
         return primaries.Length == 0 || isTold || facts.Log.Members.All(member => member.HasLog) ? null
-            : $"Before you repair the network, run SAVE on {facts.NamesOf(primaries)}, and copy the data files. A "
-                + "primary that is cut off can have been replaced on the other side, and then drops its last writes.";
+            : $"Before you repair the network, copy the data files of {facts.NamesOf(primaries)}. Then run SAVE "
+                + "there, and keep that file too. A primary that is cut off can have been replaced on the other side, "
+                + "and then drops its last writes.";
     }
 
     private static ClusterDiagnosis WithRescue(ClusterDiagnosis diagnosis, bool isWarned)

@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Programs;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
@@ -8,36 +10,73 @@ internal static class DroppedEntries
 {
     // A leader that ends or is cut off usually has one or two entries under way.
     private const int MinSuspicious = 3;
+
+    // The first leader of a cluster can lose its term with some entries under way.
+    private const int MinHistory = 10;
     private static readonly TimeSpan Registering = TimeSpan.FromSeconds(30);
+    private static readonly PhraseSearch WholeLog = new(ProgramCatalog.Logs.SelectMany(log => log.WholeLogMarks));
 
     /// <summary>Warns of the last such case with many entries.</summary>
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) => (
         from drop in facts.Log.Side.Of(LogEventKind.EntriesDropped)
         where drop.Number >= MinSuspicious
         let restarted = FindRestarted(facts, drop)
-        where RaftServers.HaveMajority(facts, restarted.Append(drop.Author)) && restarted.Length > 0
+        where IsOfWholeLog(facts, drop)
+            || (RaftServers.HaveMajority(facts, restarted.Append(drop.Author)) && restarted.Length > 0)
         select Describe(facts, drop, restarted)).TakeLast(1);
+
+    /// <summary>Returns whether a server has dropped all its entries since a time.</summary>
+    public static bool HasDroppedAll(LogFacts facts, int server, TimeSpan since) => facts.Log.Side
+        .Of(LogEventKind.EntriesDropped)
+        .Any(drop => drop.Author == server && drop.At >= since && IsOfWholeLog(facts, drop));
+
+    // A server that has led a cluster of its own drops only the entries of that one.
+    private static bool IsOfWholeLog(LogFacts facts, LogEvent drop) =>
+        drop is { Number: >= MinHistory, Line: >= 0 } && WholeLog.IsIn(facts.Log.Texts[drop.Line])
+        && !facts.Log.Side.Of(LogEventKind.ElectedAlone).Any(one => one.Author == drop.Author && one.At < drop.At);
 
     private static DataWarning Describe(LogFacts facts, LogEvent drop, int[] restarted)
     {
         var bound = drop.Number == byte.MaxValue ? "at least " : "";
         var start = $"Data may be lost: {facts.NameOf(drop.Author)} dropped {bound}{drop.Number} entries of its Raft "
-            + $"log at {facts.TimeOf(drop.At)}, after a restart of {facts.NamesOf(restarted)}.";
-        if (facts.Log.Side.Of(LogEventKind.ElectedAlone).LastOf(one => one.At < drop.At) is not { } alone
-            || !restarted.Contains(alone.Author)
-            || facts.Next(alone.Author, LogEventKind.Started, alone.At) is not null)
+            + $"log at {facts.TimeOf(drop.At)}";
+        var isWhole = IsOfWholeLog(facts, drop);
+        var alone = facts.Log.Side.Of(LogEventKind.ElectedAlone).LastOf(one => one.At < drop.At
+            && (isWhole || restarted.Contains(one.Author))
+            && !(facts.Next(one.Author, LogEventKind.Started, one.At)?.At < drop.At));
+        if (alone is null && !isWhole)
         {
-            return new DataWarning(drop.At, $"{start} That is harmless if they were never acknowledged, but not if a "
-                + "restart was with old data or none. Check the latest keys.");
+            return new DataWarning(drop.At, $"{start}, after a restart of {facts.NamesOf(restarted)}. That is harmless "
+                + "if they were never acknowledged, but not if a restart was with old data or none. Check the latest "
+                + "keys.");
         }
 
-        var name = facts.NameOf(alone.Author);
-        return new DataWarning(drop.At, $"{start} {name} had elected itself as the only voter at "
-            + $"{facts.TimeOf(alone.At)}, so its history can have replaced all that the cluster had. Check old keys "
-            + $"too, and restore a snapshot if they are gone. Turn off \"bootstrap\" on {name} if it is set.")
+        var reason = alone is not { } won
+            ? "Its leader had none of them, and can have replaced all that the cluster had."
+            : $"{facts.AuthorOf(won)} had elected itself as the only voter at {facts.TimeOf(won.At)}, so its history "
+                + "can have replaced all that the cluster had.";
+        var setting = alone is { } lone ? $" Turn off \"bootstrap\" on {facts.AuthorOf(lone)} if it is set." : "";
+        var rescue = AdviseRescue(facts, drop);
+        return new DataWarning(drop.At,
+            $"{start}. {reason}{rescue} Check old keys too, and restore a snapshot if they are gone.{setting}")
         {
             Extent = LossExtent.PerhapsAll,
+            HasRescue = rescue.Length > 0,
         };
+    }
+
+    // Two such servers returned 198 of 231 keys to a stale read, until their restart (Consul 1.7.3).
+    private static string AdviseRescue(LogFacts facts, LogEvent drop)
+    {
+        var drops = EventIndex.Within(facts.Log.Side.Of(LogEventKind.EntriesDropped), drop.At - Registering, drop.At);
+        int[] running =
+        [
+            .. drops.Where(one => !facts.By(one.Author, one.At, facts.End).Any(OwnLines.IsStartOrStop))
+                .Select(one => one.Author).Distinct().Order(),
+        ];
+        return running.Length == 0 ? "" : $" The old keys can still be in the memory of {facts.NamesOf(running)}: "
+            + "before any restart, run \"consul kv export -stale\" there. Then restart these, as they can fail to "
+            + "apply new writes.";
     }
 
     // The other servers that have restarted since the author last knew a leader.

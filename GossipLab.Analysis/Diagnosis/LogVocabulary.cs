@@ -57,6 +57,9 @@ internal sealed record LogVocabulary
     /// <summary>Parts of the errors of a start that fails because another process has its port or its files.</summary>
     public IReadOnlyList<string> InUseMarks { get; init; } = [];
 
+    /// <summary>Texts in a line about dropped entries of Raft that show that none of the old log is left.</summary>
+    public IReadOnlyList<string> WholeLogMarks { get; init; } = [];
+
     /// <summary>Reads the words of a row in the program's list of members; default none.</summary>
     public Func<string[], MemberListRow?>? ReadMember { get; init; }
 

@@ -162,7 +162,7 @@ internal static class LoneLeaders
         where HasStartedEmpty(facts, alone) && !IsOverturned(facts, alone)
         let old = Array.FindAll(FindOthers(facts, alone), server =>
             facts.By(server).LastOf(found => found.Kind == LogEventKind.Started) is { Number: not 0 } start
-            && start.At > alone.At - Starting)
+            && start.At > alone.At - Starting && !DroppedEntries.HasDroppedAll(facts, server, alone.At))
         let addition = FindAddition(facts, alone)
         where old.Length > 0 && addition is not null
         select new DataWarning(alone.At, $"Data may be lost: {facts.AuthorOf(alone)} began a new, empty cluster at "

@@ -11,10 +11,11 @@ internal static class Votes
     /// <summary>Returns whether a line is a vote for its subject.</summary>
     public static bool IsVote(ClusterLog log, LogEvent found) => EpochOf(log, found) is not null;
 
-    /// <summary>Returns whether a line is a vote for a replica without a log, which has then won.</summary>
+    /// <summary>Returns whether a line is a vote for a replica without a log of that time, which has won.</summary>
     /// <remarks>A primary that wakes up can still vote in an election that was decided long ago.</remarks>
     public static bool IsForUnseenWinner(LogFacts facts, LogEvent vote) =>
-        IsVote(facts.Log, vote) && !facts.Log.Members[vote.Subject].HasLog && IsFollowedByService(facts, vote)
+        IsVote(facts.Log, vote) && !(facts.Log.Members[vote.Subject].First <= vote.At + MaxRejoin)
+        && IsFollowedByService(facts, vote)
         && !OfSameElection(facts, vote, TimeSpan.MinValue, vote.At - MaxRejoin)
             .Any(earlier => IsFollowedByService(facts, earlier));
 
@@ -35,7 +36,9 @@ internal static class Votes
             .Any(other => other.Author != vote.Author);
         var next = facts.By(vote.Author, vote.At, vote.At + MaxRejoin).FirstOf(IsChange);
         return isAtOnce || (isShared && next?.Kind == LogEventKind.Available);
-    }
 
-    private static bool IsChange(LogEvent found) => found.Kind is LogEventKind.Available or LogEventKind.Joined;
+        // A replica that wakes up can get its votes before its own flag is cleared.
+        bool IsChange(LogEvent found) => found.Kind == LogEventKind.Available
+            || (found.Kind == LogEventKind.Joined && found.Subject != vote.Subject);
+    }
 }

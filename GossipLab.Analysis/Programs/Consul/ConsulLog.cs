@@ -32,6 +32,7 @@ internal static class ConsulLog
         SecondPoolMarks = [".wan: ", ".wan\""],
         BeforeOwnPort = [" (LAN: "],
         InUseMarks = ["address already in use"],
+        WholeLogMarks = [" from=1 ", " from=2 "], // The first entry lists the servers.
         ForwardedMarks = ["rpc error making call: rpc error"],
         ClientMarks = ["agent.client.", "agent.client:"],
         ServerMarks = ["agent.server."],

@@ -262,7 +262,7 @@ public sealed class FollowingFaultTests
     // On the other side, n4 had replaced n3, which alone had 182 acknowledged writes.
     [Fact]
     public void A_primary_that_is_cut_off_is_saved_before_the_network_is_repaired() => Assert.StartsWith(
-        "Before you repair the network, run SAVE on n3",
+        "Before you repair the network, copy the data files of n3",
         Assert.Single(Of("valkey-logs-of-a-zone-that-is-cut-off").Cautions));
 
     // n1 was restarted 2 s after its shutdown, with which its rotated log begins.
@@ -347,4 +347,21 @@ public sealed class FollowingFaultTests
     public void A_node_that_is_flagged_only_after_its_restart_has_not_hung_until_then() => Assert.DoesNotContain(
         Of("valkey-power-loss-takes-one-id").Causes.SelectMany(cause => cause.Against),
         evidence => evidence.Text.StartsWith("No known line shows that n2 had ended", StringComparison.Ordinal));
+
+    // n2 was wiped and started in bootstrap mode. A stale read on n1 still returned 198 old keys.
+    [Fact]
+    public void Servers_that_have_dropped_their_whole_log_are_read_before_their_restart() => Assert.Contains(
+        "can still be in the memory of n1 and n3",
+        Assert.Single(Of("consul-tails-in-which-two-servers-drop-their-logs").DataWarnings));
+
+    // n1 has no log. It wakes up, and gets its votes 10 ms before its flag is cleared.
+    [Fact]
+    public void The_votes_for_a_replica_that_has_just_woken_up_show_its_victory() => Assert.Contains(
+        Of("valkey-woken-replica-without-a-log-takes-over").Notes,
+        note => note.Contains("took over at 14:27:25", StringComparison.Ordinal));
+
+    // The log of n5 begins with its restart, 11 s after it took over. Only n1 had the keys then.
+    [Fact]
+    public void The_votes_for_a_replica_whose_log_begins_later_show_its_victory() => Assert.Contains(
+        "a replica took over", Assert.Single(Of("valkey-log-of-a-successor-begins-after-its-election").DataWarnings));
 }
