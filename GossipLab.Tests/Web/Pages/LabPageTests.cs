@@ -75,6 +75,31 @@ public sealed class LabPageTests : MudContext
     }
 
     [Fact]
+    public async Task A_restart_whose_navigation_ends_last_leaves_the_address_of_the_later_restart()
+    {
+        _navigation.NavigateTo("/lab?s=hello");
+        var module = JSInterop.SetupModule("./js/lab/navigation.mjs");
+        var slow = module.Setup<bool?>("navigateFrom", _ => true);
+        await using var lab = LabRig.Open();
+        var link = new LabLink { Scenario = LabRig.Rumour(), Plays = false };
+        var state = new LabScreenState(
+            lab, link, Services.GetRequiredService<IDialogService>(), Services.GetRequiredService<ISnackbar>(),
+            _navigation) { Band = null!, Js = JSInterop.JSRuntime }; // A restart does not use the band.
+        var first = Renderer.Dispatcher.InvokeAsync(() => state.RestartAsync(LabRig.Rumour(seed: 1)));
+        while (slow.Invocations.Count == 0 && !first.IsCompleted)
+        {
+            await lab.SendAsync();
+        }
+
+        module.Setup<bool?>("navigateFrom", _ => true).SetResult(false);
+        await Renderer.Dispatcher.InvokeAsync(() => state.RestartAsync(LabRig.Rumour(seed: 2)));
+        slow.SetResult(false);
+        await first;
+
+        Assert.Equal(2UL, LabLinkReader.Read(new Uri(_navigation.Uri)).Scenario.Seed);
+    }
+
+    [Fact]
     public async Task An_action_that_ends_late_does_not_navigate_back_to_the_lab()
     {
         _navigation.NavigateTo("/lab?s=hello");

@@ -24,6 +24,7 @@ public sealed class LabScreenState(
     private readonly string _page = navigation.CurrentPath();
     private readonly PageWhyDialog _why = new(dialogs, navigation);
     private Scenario _addressed = link.Scenario;
+    private string _latestAddress = "";
     private Scenario? _presented;
     private string _presentAddress = "";
 
@@ -212,7 +213,14 @@ public sealed class LabScreenState(
 
         _addressed = lab.View.Scene.Scenario;
         var address = LabLinkWriter.Open(next with { Scenario = _addressed }, lab.Id);
+        _latestAddress = address;
         await navigation.NavigateFromAsync(Js, _page, address, replace: true);
+        if (_latestAddress != address)
+        {
+            // The navigation of a later restart can have ended before this one.
+            await navigation.NavigateFromAsync(Js, _page, _latestAddress, replace: true);
+        }
+
         return true;
     }
 }
