@@ -119,8 +119,12 @@ internal sealed class ClockSkewSearch(ClusterLog log)
         }
 
         var isConfirmed = shared.Count > 0 || mutual.Count > 0;
-        return isConfirmed ? null : new ClockSkew(own[0].Author, shift, SkewKind.Possible);
+        return isConfirmed || HasOnlyOwnReadiness(own) ? null : new ClockSkew(own[0].Author, shift, SkewKind.Possible);
     }
+
+    // A node that is added to a cluster begins to serve at a time of its own.
+    private bool HasOnlyOwnReadiness(List<LogEvent> own) =>
+        HasStart(own[0].Author) && own.TrueForAll(found => found.Kind == LogEventKind.Available);
 
     // Two members that meet list each other at the same moment.
     private bool IsMutual(LogEvent join, List<LogEvent> others) => join.Kind == LogEventKind.Joined

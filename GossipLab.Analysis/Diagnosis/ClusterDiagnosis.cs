@@ -138,8 +138,13 @@ public sealed record ClusterDiagnosis
         }
 
         var bound = lasting.Count < incident.Affected.Count ? " at least" : "";
-        var whom = lasting.Count == incident.Members.Count
-            ? "" : $"{bound} for {LogFacts.List([.. lasting.Select(member => Log.Members[member].Name)])}";
+        var names = LogFacts.List([.. lasting.Select(member => Log.Members[member].Name)]);
+        var whom = (IsAll: lasting.Count == incident.Members.Count, incident.Period.IsFlagHeld) switch
+        {
+            (IsAll: true, _) => "",
+            (_, IsFlagHeld: true) => $" ({names})", // "Flagged for n1" would name the one that holds the flag.
+            _ => $"{bound} for {names}",
+        };
         return $"{period}{whom} as of the last line at {Log.Times.Write(state.At)}";
     }
 

@@ -293,6 +293,7 @@ internal sealed class ClusterLogBuilder
         log = SideEvents.SetApart(LoopbackAddresses.Mark(log));
         log = log with { Times = TimeFormat.For(log.Members) };
         log = LateLeaves.Classify(LateElections.Remove(VoidVerdicts.Remove(log)));
+        log = VoidTakeovers.Remove(log);
         log = Resets.Infer(UnseenPromotions.Infer(log));
         log = ReplacedConnections.Remove(log);
         log = LoadFailures.WithoutTheirStarts(log);

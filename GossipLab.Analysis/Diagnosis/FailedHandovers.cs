@@ -109,8 +109,13 @@ internal static class FailedHandovers
     }
 
     /// <summary>Returns whether a replica was replicating again when it lost an election that it had begun.</summary>
-    /// <remarks>A replica keeps the flag of a primary that is back for longer than the voters do.</remarks>
+    /// <remarks>
+    /// A replica keeps the flag of a primary that is back for longer than the voters do. But it also copies a node that
+    /// has started under a new id at the address of its primary.
+    /// </remarks>
     public static bool HadPrimaryAgain(LogFacts facts, LogEvent loss) => loss.Kind == LogEventKind.ElectionLost
+        && !(facts.Next(loss.Author, LogEventKind.Promoted, loss.At)?.At - loss.At <= MaxElection)
+        && !facts.By(loss.Author, loss.At - MaxElection, loss.At).Any(found => found.Kind == LogEventKind.LoadedNothing)
         && facts.By(loss.Author, loss.At - MaxElection, loss.At)
             .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.PrimaryLost)
             is { Kind: LogEventKind.Synchronized };

@@ -66,7 +66,8 @@ internal static class FailedSaves
                 {
                     Basis = TimeBasis.Exact,
                     Text = $"{facts.AuthorOf(save)} could not save a snapshot {facts.Between(first.At, save.At)}. With "
-                        + "the default settings, a primary refuses all writes meanwhile.",
+                        + "the default settings, a primary refuses all writes meanwhile, unless only a SAVE or a "
+                        + "shutdown has failed.",
                 };
             }
         }
@@ -84,8 +85,9 @@ internal static class FailedSaves
         {
             Basis = TimeBasis.Exact,
             Text = $"{facts.AuthorOf(failure)} could not save a snapshot at {facts.TimeOf(failure.At)}, and no later "
-                + "one has succeeded. With the default settings, a primary then refuses all writes (MISCONF)."
-                + $"{DescribeRole(facts, failure.Author, failure.At, until: null)} Check its disk, its data directory "
-                + "and its memory, then run BGSAVE.",
+                + "one has succeeded. With the default settings, a primary then refuses all writes (MISCONF), unless "
+                + "only a SAVE or a shutdown has failed." + DescribeRole(facts, failure.Author, failure.At, until: null)
+                + " Check its disk, its data directory and its memory, then run BGSAVE. Until that works, do not "
+                + "restart or promote it: a failover ends a node that cannot write its files.",
         };
 }

@@ -317,6 +317,8 @@ internal static class InterruptionSearch
                 + $"{facts.TimeOf(later.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
             _ when same is [var only] && FindStartAfterPause(facts, only) is { } restart =>
                 $". It was started again at {facts.TimeOf(restart.At)}.",
+            _ when FindLatestEnd(facts, same) is { } latestEnd =>
+                $". That was over by {facts.TimeOf(latestEnd)}; no known line tells when it ended.",
             _ => $". {OpenEnd}",
         };
         if (all.IsOngoing && state.HasLostQuorum)
@@ -335,6 +337,14 @@ internal static class InterruptionSearch
         var view = all.Members.Count == 1 ? "its own view" : "their own view";
         var limit = $"That is {view}, and does not tell when or whether the cluster had none.";
         return $"{start}{end} {LeaderVacancy.DescribeStepDown(facts, all) ?? limit}";
+    }
+
+    // The time by which each of the members has reported an election again; null if one never has.
+    private static TimeSpan? FindLatestEnd(LogFacts facts, List<InterruptionReport> same)
+    {
+        var ends = same.ConvertAll(gap => facts.Log.Elections
+            .FirstOf(found => found.IsElection && found.Author == gap.First.Author && found.At > gap.Last)?.At);
+        return ends.Contains(null) ? null : ends.Max();
     }
 
     private static string DescribeServerless(LogFacts facts, List<InterruptionReport> same)

@@ -314,7 +314,14 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             return this;
         }
 
-        var isVacant = outage.IsFailed && HasLogsOfAllServers(facts, outage.From);
+        // A leader that works can be silent too, and clients can seek it at the address that it had before.
+        var isMissedByServer = outage.Accusers.Union(outage.Listers).Any(facts.Servers.Contains);
+        if (!isMissedByServer && facts.MemberMoves.ContainsKey(Leader))
+        {
+            return this;
+        }
+
+        var isVacant = outage.IsFailed && isMissedByServer && HasLogsOfAllServers(facts, outage.From);
         return this with { SilentSince = outage.From, IsSilenceVacant = isVacant };
     }
 

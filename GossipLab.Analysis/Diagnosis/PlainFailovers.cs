@@ -70,19 +70,19 @@ internal static class PlainFailovers
     private static string DescribeEarlier(LogFacts facts, List<LogEvent> takeovers, LogEvent last)
     {
         var byLead = takeovers.ToLookup(won => WasBehind(facts, won) == WasBehind(facts, last));
-        List<LogEvent> others = [.. byLead[false].TakeLast(MaxTold)];
-        var rest = others.Count == 0 ? "" : $" Such writes are also lost for {ListWithTimes(facts, others)}"
-            + $"{ConditionOf(facts, others)}. {DescribeLead(facts, others[^1])}";
-        return DescribeSame(facts, [.. byLead[true]]) + rest;
+        var same = byLead[true].ToList();
+        var others = byLead[false].ToList();
+        var alike = same.Count == 0 ? "" : $" The same holds for {Name(facts, same)}.";
+        return others.Count == 0 ? alike
+            : $"{alike} Such writes are also lost for {Name(facts, others)}. {DescribeLead(facts, others[^1])}";
     }
 
-    private static string DescribeSame(LogFacts facts, List<LogEvent> takeovers) => takeovers.Count switch
+    private static string Name(LogFacts facts, List<LogEvent> takeovers)
     {
-        0 => "",
-        <= MaxTold => $" The same holds for {ListWithTimes(facts, takeovers)}{ConditionOf(facts, takeovers)}.",
-        _ => $" The same holds for {takeovers.Count} failovers {facts.Between(takeovers[0].At, takeovers[^1].At)}"
-            + $"{ConditionOf(facts, takeovers)}.",
-    };
+        var names = takeovers.Count <= MaxTold ? ListWithTimes(facts, takeovers)
+            : $"{takeovers.Count} failovers {facts.Between(takeovers[0].At, takeovers[^1].At)}";
+        return names + ConditionOf(facts, takeovers);
+    }
 
     private static string ConditionOf(LogFacts facts, List<LogEvent> takeovers) => takeovers switch
     {

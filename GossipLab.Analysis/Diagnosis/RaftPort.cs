@@ -314,8 +314,9 @@ internal static class RaftPort
         from cause in causes
         let last = cause.Period.LastSeen.GetValueOrDefault()
         where cause is { Kind: FaultKind.BlockedRaft, Period.Until: null } && facts.End - last <= MaxPause
-        let names = facts.NamesOf([.. cause.Members.Except(cause.Returned)])
-        select $"Connections of Raft with {names} still failed at {facts.TimeOf(last)}.";
+        let ends = cause.Members.Except(cause.Returned).ToList()
+        let relation = ends.Count == 1 ? "with" : "between"
+        select $"Connections of Raft {relation} {facts.NamesOf(ends)} still failed at {facts.TimeOf(last)}.";
 
     /// <summary>Returns refusals as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(

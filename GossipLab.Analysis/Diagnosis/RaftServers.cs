@@ -288,8 +288,14 @@ internal static class RaftServers
                 .SelectMany(cut => DividedViews.LastingOf(facts, leader).SelectMany(outage => outage.Accusers)
                     .Except(cut.Members)).Distinct().Order(),
         ];
-        return others.Length == 0 ? " Writes through servers that list it as failed still fail."
-            : $" The partition separates it from {facts.NamesOf(others)}.";
+        var isListedByServer = DividedViews.LastingOf(facts, leader).SelectMany(outage => outage.Listers)
+            .Any(lister => facts.Servers.Contains(lister) || !facts.AreAllServersKnown);
+        return (others, isListedByServer) switch
+        {
+            ([], true) => " Writes through servers that list it as failed still fail.",
+            ([], false) => "",
+            _ => $" The partition separates it from {facts.NamesOf(others)}.",
+        };
     }
 
     /// <summary>Returns whether a member or the leader has returned since that member last missed one.</summary>

@@ -312,7 +312,7 @@ internal static class RefusalSearch
         var most = ended.Select(report => report.Last).Order().ElementAt(ended.Count / 2);
         var starts = ended.GroupBy(report => report.First.Author).Select(own => own.Min(report => report.First.At));
         var usual = starts.Order().ElementAt((starts.Count() - 1) / 2);
-        var margin = Math.Clamp((until - from).TotalSeconds / 3, 2 * Moment.TotalSeconds, SameStart.TotalSeconds);
+        var margin = Math.Clamp((until - from).TotalSeconds / 3, 2 * Moment.TotalSeconds, SameStart.TotalSeconds / 2);
         var part = ((usual - from).TotalSeconds > margin, (until - most).TotalSeconds > margin) switch
         {
             (true, true) => $" (most only from {facts.TimeOf(usual)} to {facts.TimeOf(most)})",

@@ -150,10 +150,10 @@ internal sealed class RepeatedWarnings
         }
 
         var reason = !latest.IsOwnFault && IsNearReturn(facts, member, latest.Last)
-            ? "just after a member had returned. That may explain it: look whether it goes on"
+            ? "around the return of a member. That may explain it: look whether it goes on"
             : "and no incident is known to explain it";
         return FormattableString.Invariant($"{facts.NameOf(member)} has written a warning {latest.Count:N0} times, ")
-            + $"last at {facts.TimeOf(latest.Last)}, {reason}. One of the last of these lines: \"{latest.Text}\".";
+            + $"last at {facts.TimeOf(latest.Last)}, {reason}. One of these lines: \"{latest.Text}\".";
     }
 
     // Connections that were made before a return fail for some seconds after it.

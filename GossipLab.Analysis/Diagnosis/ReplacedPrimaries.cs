@@ -99,7 +99,8 @@ internal static class ReplacedPrimaries
     private static IEnumerable<DataWarning> DescribeDropped(LogFacts facts)
     {
         var refusals = facts.Log.Side.Of(LogEventKind.ReplicaAhead).LatestFirst()
-            .DistinctBy(found => found.Author).Take(MaxTold).Reverse().ToList();
+            .DistinctBy(found => found.Author).Take(MaxTold).Reverse()
+            .Where(refusal => !RestartedPrimaries.IsReplacedBeforeCopy(facts, refusal)).ToList();
         foreach (var same in refusals.GroupBy(refusal => FindLastTurn(facts, refusal)?.Kind))
         {
             List<LogEvent> turns = [.. same.Select(refusal => FindLastTurn(facts, refusal) ?? refusal)];

@@ -249,8 +249,9 @@ internal static class RestartedPrimaries
             && facts.Next(start.Author, LogEventKind.Mentioned, start.At)?.Subject == vote.Subject;
     }
 
-    // A copy begins seconds after the request. If the primary fails before, its replica takes over with the old keys.
-    private static bool IsReplacedBeforeCopy(LogFacts facts, LogEvent request) => facts
+    /// <summary>Returns whether a replica took over with its own keys after its request for a copy.</summary>
+    /// <remarks>A copy begins only seconds after the request.</remarks>
+    public static bool IsReplacedBeforeCopy(LogFacts facts, LogEvent request) => facts
         .Within(request.At, request.At + ProblemPeriod.Pause).Where(found => found.Kind == LogEventKind.Promoted)
         .Where(won => won.Author != request.Author && facts.Log.Members[won.Author].First <= request.At + Greeting)
         .Where(won => StaleReplicas.FindReplaced(facts, won) == request.Author)

@@ -8,8 +8,8 @@ internal static class ShardRepairs
 
     /// <summary>The condition that belongs to each advice to start a primary whose replica can have the keys.</summary>
     /// <remarks>Logs can lack a dead primary, or the lines that tell how it saves its data.</remarks>
-    public const string OnlySnapshot = "A primary that was killed without appendonly has only its last snapshot, if "
-        + "any. If its replica runs and has newer keys than that, start it only after a failover.";
+    public const string OnlySnapshot = "A primary without appendonly has only its last snapshot, if any: a kill saves "
+        + "none, nor does every shutdown. If its replica runs and has newer keys, start it only after a failover.";
 
     private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
 
@@ -19,8 +19,9 @@ internal static class ShardRepairs
 
     // The keys can be only in the memory of a replica that runs, and of which no line tells.
     // SAVE on an empty one would overwrite a file that has them.
-    private const string Rescue = "First copy the data files of the whole shard. Then run SAVE on its replicas, and "
-        + "keep that file too: a primary that returns empty, or with an old snapshot, makes them drop the rest.";
+    private const string Rescue = "First copy the data files of the whole shard. Then run SAVE on its replicas that "
+        + "run, and keep that file too: a primary that returns empty, or with an old snapshot, makes them drop the "
+        + "rest. If SAVE fails, repair that first: a failover ends a node that cannot write its files.";
 
     private const string Restart = $"Then start what is down, first a primary that has its data. {OnlySnapshot}\n"
         + "Only for that failover, or if the data of the primary is lost for good, run CLUSTER FAILOVER FORCE on a "
@@ -84,13 +85,7 @@ internal static class ShardRepairs
         }
 
         int[] primaries = [.. ends.SelectMany(end => end.Members).Where(IsUnreplacedPrimary).Distinct().Order()];
-        var ahead = FindReplicasAhead(facts, primaries, state);
-        var command = withoutMajority is null ? "FORCE" : "TAKEOVER";
-        var rescue = Rescue + NameReplicas(facts, primaries) + AdvisePromotion(facts, ahead, command);
-        rescue += string.Concat(Succession.Find(facts, state).Select(one => one.AdviseOnSnapshot(facts))
-            .OfType<string>().Select(step => $"\n{step}"));
-        var saving = withoutMajority is null ? rescue : $"{NoMajority} {rescue}";
-        var starting = withoutMajority is null ? Restart : RestoreMajority;
+        var (saving, starting) = Plan(facts, primaries, state, hasMajority: withoutMajority is null);
         if (facts.Survivors.Count > 0)
         {
             saving = AdviceSteps.Join("First save the keys of a replica that is away, as the note says.", saving);
@@ -119,6 +114,28 @@ internal static class ShardRepairs
                 && !StaleReplicas.HasSuccessor(facts, one));
     }
 
+    // The rules for cases that the logs leave open are needed only if there is such a case.
+    private static (string Saving, string Starting) Plan(
+        LogFacts facts, int[] primaries, EndState state, bool hasMajority)
+    {
+        var ahead = FindReplicasAhead(facts, primaries, state);
+        var promotion = AdvisePromotion(facts, ahead, hasMajority ? "FORCE" : "TAKEOVER");
+        var snapshots = Succession.Find(facts, state).Select(one => one.AdviseOnSnapshot(facts)).OfType<string>();
+        var reason = hasMajority ? "" : $"{NoMajority} ";
+        var saving = AdviceSteps.Join([$"{reason}{Rescue}{NameReplicas(facts, primaries)}", promotion, .. snapshots]);
+        var isSettled = ahead.Count > 0 && state.Absent.All(one => ahead.ContainsKey(one.Member))
+            && facts.Authors.Where(one => ReplicaCauses.FindLastingLoss(facts, one) is not null)
+                .All(one => ahead.ContainsKey(ShardMembers.FindPrimaryAtEnd(facts, one) ?? -1));
+        var starting = (isSettled, hasMajority) switch
+        {
+            (true, _) => $"Then start {facts.NamesOf(primaries)} again. If a primary only hangs, wake it in place of a "
+                + "failover. If its replica has no keys, start it without one.",
+            (false, true) => Restart,
+            (false, false) => RestoreMajority,
+        };
+        return (saving, starting);
+    }
+
     // A replica that had 969 keys was left with the 301 of the snapshot of its primary (Valkey 9.1.0).
     private static Dictionary<int, int> FindReplicasAhead(LogFacts facts, int[] primaries, EndState state) => (
         from primary in primaries
@@ -136,15 +153,24 @@ internal static class ShardRepairs
 
         var ended = facts.NamesOf([.. replicaByPrimary.Keys.Order()]);
         var replicas = facts.NamesOf([.. replicaByPrimary.Values.Order()]);
-        return $"\nDo not start {ended} yet: without a shutdown or an append-only file, a primary has only its last "
-            + $"snapshot. If the process has ended, and INFO keyspace shows the keys on {replicas}, first run CLUSTER "
-            + $"FAILOVER {command} there.";
+        return $"Do not start {ended} yet: no known line shows a final save or an append-only file, so the last "
+            + $"writes can be missing on disk. If the process has ended, and INFO keyspace shows the keys on "
+            + $"{replicas}, first run CLUSTER FAILOVER {command} there.";
     }
 
-    // Only the lines of its start rule out an append-only file.
-    private static bool HasOnlySnapshot(LogFacts facts, int primary) =>
-        facts.By(primary).LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Started }
-        && !IgnoredFiles.AppendFileSigns.SelectMany(facts.Log.Side.Of).Any(line => line.Author == primary);
+    // Only the lines of its start or its shutdown rule out an append-only file.
+    private static bool HasOnlySnapshot(LogFacts facts, int primary)
+    {
+        var hasSavedNothing = facts.By(primary).LastOf(OwnLines.IsStartOrStop) switch
+        {
+            { Kind: LogEventKind.Started } => true,
+            { Kind: LogEventKind.Stopped, IsInferred: false } stop => !facts.Log.IsFiltered
+                && !facts.Log.Side.Of(LogEventKind.Saved).Any(save => save.Author == primary && save.At >= stop.At),
+            _ => false,
+        };
+        return hasSavedNothing
+            && !IgnoredFiles.AppendFileSigns.SelectMany(facts.Log.Side.Of).Any(line => line.Author == primary);
+    }
 
     // Its connection lasted until after the last line of the primary, and so after the last snapshot of that one.
     private static bool HasFollowedToEnd(LogFacts facts, int replica, int primary)

@@ -96,10 +96,11 @@ internal static class StaleReplicas
     private static string DescribeAway(string replica, string primary) =>
         $"{replica}, a replica of {primary}, may lack its last writes. It can take over as soon as it is back, and "
         + $"{primary} then drops them. First copy the data files of both, then run SAVE on {replica} if it answers. If "
-        + $"those of {primary} have the keys, start it, and bring {replica} back only when all other primaries report "
-        + $"cluster_state:ok. {primary} itself does so too early, while the others still flag it. If they lack the "
-        + $"keys, do not start {primary} until {replica} has taken over. After a restart, a replica does that only "
-        + "with CLUSTER FAILOVER FORCE.";
+        + $"{primary} only hangs, wake it: its memory has all keys. If it has ended and its files have them, start it. "
+        + $"In both cases bring {replica} back only when all other primaries report cluster_state:ok. {primary} itself "
+        + "does so too early, while the others still flag it. If it has ended, and its files have no keys or older "
+        + $"ones than {replica}, do not start it until {replica} has taken over. After a restart, a replica does that "
+        + "only with CLUSTER FAILOVER FORCE.";
 
     private static bool HasEnded(List<LikelyCause> causes, int member) => causes.Exists(cause =>
         cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart

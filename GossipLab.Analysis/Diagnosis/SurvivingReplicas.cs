@@ -39,7 +39,8 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         return new DataWarning(starts, $"The data from before the restart of {primaries} may still be on {replicas}."
             + $"{former} Before you wake, start or reconnect such a replica, copy its files, and block its way to the "
             + "client port of its primary, or it drops its keys. If INFO keyspace then shows them, run SAVE and copy "
-            + "that file. CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since."
+            + "that file. CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since. "
+            + "That can be more: save the primary too, and compare first. Remove the block last."
             + election) { HasRescue = true };
     }
 

@@ -117,6 +117,7 @@ internal static class RedisLog
             OfAuthor("Shutdown manually aborted", LogEventKind.ShutdownAborted),
             OfAuthor("Background saving error", LogEventKind.SaveFailed),
             OfAuthor("Background saving terminated by signal 9", LogEventKind.SaveFailed),
+            OfAuthor("Write error while saving DB to the disk", LogEventKind.SaveFailed),
             OfAuthor("Error writing to the AOF file", LogEventKind.AppendFailed),
             OfAuthor("Short write while writing to the AOF file", LogEventKind.AppendFailed),
             OfAuthor("AOF write error looks solved", LogEventKind.AppendRecovered),
@@ -270,11 +271,11 @@ internal static class RedisLog
             + "once the other way: a node learns its own new address only when it is met. Then check "
             + "master_link_status on each replica.",
         [FaultKind.FailoverBlocked] = "Bring the primary back if it is still down and has all its data, as after a "
-            + "shutdown or with appendonly: an empty one, or one with an old snapshot, makes "
-            + "the replica drop its keys. If it runs behind a cut, repair that: it can have the only copy of the last "
-            + "writes.\nOtherwise run CLUSTER FAILOVER FORCE on the replica if INFO keyspace shows the keys. An empty "
-            + "one is the last resort. That needs the votes of a majority of the primaries: if it cannot get them, use "
-            + "TAKEOVER. What it has not replicated is lost.",
+            + "shutdown that wrote \"DB saved on disk\", or with appendonly: an empty one, or one with an old "
+            + "snapshot, makes the replica drop its keys. If it runs behind a cut, repair that: it can have the only "
+            + "copy of the last writes.\nOtherwise run CLUSTER FAILOVER FORCE on the replica if INFO keyspace shows "
+            + "the keys. An empty one is the last resort. That needs the votes of a majority of the primaries: if it "
+            + "cannot get them, use TAKEOVER. What it has not replicated is lost.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
             + "Until then it gets no data, so a failover either does not come, or loses writes. Compare INFO keyspace "
             + "on both before: the replica then drops its keys, also if its primary has restarted with fewer.",

@@ -87,6 +87,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
             RefusesWrites = answers.Exists(answer => answer.RefusesWrites),
             AreAllSlotsServed = SlotClaims.AreAllServed(answers),
+            LacksSlots = SlotClaims.AreSomeMissing(answers),
             GossipsOverUdp = answers.Exists(answer => answer.GossipsOverUdp),
             Outsider = IsContactForgotten(observers) ? Contact : null,
             StaleIds = answers.Exists(answer => answer.RemovesOnlyByCommand)

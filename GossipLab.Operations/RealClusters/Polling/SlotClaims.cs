@@ -10,6 +10,10 @@ internal static class SlotClaims
     public static bool AreAllServed(List<PollAnswer> answers) =>
         answers.TrueForAll(answer => answer.Outage is null) && answers.Sum(answer => answer.OwnShare) is 1;
 
+    /// <summary>Returns whether the nodes that gave some answers own some of the slots, but not all.</summary>
+    public static bool AreSomeMissing(List<PollAnswer> answers) =>
+        answers.Sum(answer => answer.OwnShare) is > 0 and < 1;
+
     /// <summary>
     /// Returns whether two members claim the same slot, and one does not believe the other alive. Answers are of
     /// different moments, so a slot that moves between connected members can also be claimed twice.

@@ -351,10 +351,14 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         { Unlinked: [_, ..] } when AllAnswer(members) => "Before you repair the link or fail over, copy the data files "
             + "of the replica and its primary. Then run SAVE on both, and keep those files too: the repair drops what "
             + "only one has, and the one with fewer keys can have writes that the other lacks.",
+        { AreAllSlotsServed: true } when AllAnswer(members) && members.Any(member => member.HasFailed) =>
+            "A replica that is cut off drops its keys when it reaches a primary that has restarted. Compare INFO "
+            + "keyspace before you repair the network. If the replica has more, copy its files, then run SAVE there.",
         _ when AllAnswer(members) => null,
-        { Outage: not null } or { Unlinked: [_, ..] } => "Before you start a node or repair the network, copy the data "
-            + "files of its shard. Then run SAVE on those of its nodes that still run, and copy that file too: a node "
-            + "that returns can drop its keys, or empty another.",
+        { Outage: not null } or { Unlinked: [_, ..] } or { LacksSlots: true } => "Before you start a node or repair "
+            + "the network, copy the data files of its shard. Then run SAVE on those of its nodes that still run, and "
+            + "copy that file too: a node that returns can drop its keys, or empty another. If SAVE fails, repair that "
+            + "before a failover.",
         _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
         { AreAllSlotsServed: true } when members.All(one => one.Answers || one.Refusal is not null) =>
             "A node that returns as a replica drops its own keys. If it can have writes that its primary lacks, save "
@@ -458,8 +462,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             + $"removed after a failure: {Join(left)}.";
         if (facts is { MissingServers: > 0, Failed.Count: > 0 })
         {
-            return $"The list does not tell the role of {Join(facts.Failed)}. If a server that bootstrap_expect counts "
-                + $"is not among the failed members, the cluster has more members than counted here.{names}";
+            return $"The list does not tell the role of {Join(facts.Failed)}. It has fewer servers than "
+                + $"bootstrap_expect asks for: the others can be among the failed, or no longer be listed.{names}";
         }
 
         if (facts.MissingServers > 0)

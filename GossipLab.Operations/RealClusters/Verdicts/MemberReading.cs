@@ -159,6 +159,9 @@ public sealed record ClusterFacts
     /// <summary>Whether the primaries that answer own all slots, and no member reports an outage.</summary>
     public bool AreAllSlotsServed { get; init; }
 
+    /// <summary>Whether the primaries that answer own only a part of the slots. False without slots.</summary>
+    public bool LacksSlots { get; init; }
+
     /// <summary>Whether a primary reports a state in which it refuses writes with the default settings.</summary>
     public bool MayRefuseWrites { get; init; }
 

@@ -51,7 +51,7 @@ public sealed class AftermathTests
 
     [Fact]
     public void A_warning_that_ends_with_a_restart_is_not_called_unexplained() =>
-        Assert.Contains("just after a member had returned", Of("consul-rolling-restart-and-leave").Summary);
+        Assert.Contains("around the return of a member", Of("consul-rolling-restart-and-leave").Summary);
 
     [Fact]
     public void An_address_is_not_that_of_a_node_whose_log_has_another() =>
@@ -72,7 +72,7 @@ public sealed class AftermathTests
     [Fact]
     public void Without_a_majority_of_the_primaries_the_advice_tells_how_to_serve_again() => Assert.Matches(
         "^Without a majority of the primaries, no replica takes over.* copy the data files .*\n"
-        + "Do not start .* TAKEOVER there.\nThen wake",
+        + "Do not start .* TAKEOVER there.\nThen start n1 and n2 again",
         Assert.Single(Of("valkey-two-primaries-killed-with-keys").Causes).Advice);
 
     [Fact]

@@ -183,7 +183,7 @@ public sealed class FollowingFaultTests
 
         Assert.StartsWith("Do not start n1 and n2 yet", steps[1]);
         Assert.EndsWith("on n4 and n5, first run CLUSTER FAILOVER TAKEOVER there.", steps[1]);
-        Assert.StartsWith("Then wake", steps[2]);
+        Assert.StartsWith("Then start n1 and n2 again", steps[2]);
     }
 
     // The start of n1, whose log is missing, emptied its replica.
@@ -364,4 +364,24 @@ public sealed class FollowingFaultTests
     [Fact]
     public void The_votes_for_a_replica_whose_log_begins_later_show_its_victory() => Assert.Contains(
         "a replica took over", Assert.Single(Of("valkey-log-of-a-successor-begins-after-its-election").DataWarnings));
+
+    // All servers return at new addresses. The client n4 misses n1 at its old one, while n1 leads.
+    [Fact]
+    public void A_silent_leader_that_only_a_client_misses_has_not_stood_still() => Assert.Contains(
+        Of("consul-client-misses-a-leader-that-has-moved").Interruptions,
+        effect => effect.Text.Contains("12.6 s: n1, the leader, stepped down", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_verdicts_of_a_client_say_nothing_about_writes_through_servers() => Assert.DoesNotContain(
+        "Writes through servers", Of("consul-client-misses-a-leader-that-has-moved").State?.Text);
+
+    [Fact]
+    public void A_later_election_bounds_a_time_in_which_a_member_found_no_leader() => Assert.Contains(
+        Of("consul-servers-fail-one-by-one").Interruptions,
+        effect => effect.Text.Contains("That was over by 16:35:35", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_node_that_is_added_later_raises_no_doubt_about_its_clock() => Assert.DoesNotContain(
+        Of("redis-node-is-added-to-a-quiet-cluster").Notes,
+        note => note.Contains("clocks agree", StringComparison.Ordinal));
 }

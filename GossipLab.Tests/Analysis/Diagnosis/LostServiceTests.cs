@@ -105,6 +105,6 @@ public sealed class LostServiceTests
     {
         var diagnosis = Of("redis-tails-with-one-flag-left");
 
-        Assert.Contains("still flagged as failed for r5 ", diagnosis.Describe(diagnosis.OngoingFirst[0]));
+        Assert.Contains("still flagged as failed (r5) ", diagnosis.Describe(diagnosis.OngoingFirst[0]));
     }
 }

@@ -81,7 +81,7 @@ public sealed class OwnSideTests
 
         Assert.Contains(
             "last at 10:01:40, and no incident is known to explain it. "
-            + "One of the last of these lines: \"2026-01-01T10:01:40",
+            + "One of these lines: \"2026-01-01T10:01:40",
             string.Join(' ', diagnosis.Notes.Prepend(diagnosis.Summary)));
     }
 

@@ -43,7 +43,7 @@ public sealed class SuccessiveFaultTests
     // Its replica may not take over, and has the keys only in memory. The start of n2 emptied it.
     [Fact]
     public void The_advice_to_start_a_primary_saves_its_replica_also_without_that_log() => Assert.Contains(
-        "Then run SAVE on its replicas, and keep that file too",
+        "Then run SAVE on its replicas that run, and keep that file too",
         Of("valkey-killed-primary-without-the-log-of-its-replica").OngoingFirst[0].Advice);
 
     // n2 leaves, returns, and is made a voter at 12:04:27. The leader stays. Then n1 is cut off, and misses it.

@@ -20,7 +20,7 @@ public sealed class UnderstatedFaultTests
 
     [Fact]
     public void A_shard_that_is_shut_down_gets_the_advice_to_start_it() => Assert.Contains(
-        "makes them drop the rest. In their last lines, n5 followed n1.\nThen start n1 again.",
+        "cannot write its files. In their last lines, n5 followed n1.\nThen start n1 again.",
         Assert.Single(Of("redis-shard-is-shut-down-without-full-coverage").Incidents).Advice);
 
     [Fact]

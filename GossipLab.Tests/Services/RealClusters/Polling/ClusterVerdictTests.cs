@@ -121,9 +121,9 @@ public sealed class ClusterVerdictTests
         Assert.Equal(
             "Down: At least 2 of 5 members are down or cut off. At least 2 servers are missing, which can be the same "
                 + "fault. The members take for failed: old. Servers that answer: 1 of 3. Unless Raft has removed "
-                + "missing ones, that is no majority: ask for the leader. The list does not tell the role of old. If a "
-                + "server that bootstrap_expect counts is not among the failed members, the cluster has more members "
-                + "than counted here.",
+                + "missing ones, that is no majority: ask for the leader. The list does not tell the role of old. It "
+                + "has fewer servers than bootstrap_expect asks for: the others can be among the failed, or no longer "
+                + "be listed.",
             TextOf(Round([server], answering: server)));
     }
 

@@ -1,0 +1,56 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Repairs beside nodes that have not saved their keys. Recorded with Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class UnsavedDataTests
+{
+    // Both have save "". Their start emptied both shards.
+    [Fact]
+    public void Primaries_that_were_shut_down_without_a_save_are_started_only_after_a_failover() => Assert.Contains(
+        Of("redis-two-primaries-are-shut-down-without-a-save").OngoingFirst[0].Steps,
+        step => step.StartsWith("Do not start n1 and n2 yet", StringComparison.Ordinal));
+
+    [Fact]
+    public void Shards_that_are_all_known_get_no_rules_for_other_cases()
+    {
+        var steps = Of("redis-two-primaries-are-shut-down-without-a-save").OngoingFirst[0].Steps;
+
+        Assert.Single(steps, step => step.Contains("CLUSTER FAILOVER TAKEOVER", StringComparison.Ordinal));
+        Assert.StartsWith("Then start n1 and n2 again.", steps[2]);
+    }
+
+    // n4 has 1,143 keys in memory, and 761 on its full disk.
+    [Fact]
+    public void A_replica_on_which_SAVE_has_failed_is_not_to_be_promoted() => Assert.Contains(
+        Of("valkey-save-fails-on-the-last-copy").Interruptions,
+        effect => effect.Text.Contains("do not restart or promote it", StringComparison.Ordinal));
+
+    // n4 ended 1 ms after its takeover, and returned as a replica of n1.
+    [Fact]
+    public void A_takeover_that_a_node_could_not_save_has_replaced_nobody()
+    {
+        var diagnosis = Of("valkey-takeover-on-a-full-disk");
+
+        Assert.Contains("n4 was a replica of n1", diagnosis.State?.Text);
+        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("n4 had replaced", StringComparison.Ordinal));
+    }
+
+    // n1 has lost its volume, and n4 has copied the empty node at its address.
+    [Fact]
+    public void A_new_node_at_the_address_of_a_primary_does_not_make_its_failover_needless() => Assert.DoesNotContain(
+        Of("valkey-takeover-beside-an-emptied-primary").Incidents,
+        one => one.Advice.Contains("no failover was needed", StringComparison.Ordinal));
+
+    // n5 is cut off, and n1 freezes 10 s later. With n5 back first, 95 keys were lost; with n1 woken first, none.
+    [Fact]
+    public void A_primary_that_may_hang_is_woken_before_its_stale_replica_returns() => Assert.Contains(
+        Of("redis-primary-freezes-after-its-replica-is-cut-off").Cautions,
+        caution => caution.Contains("If n1 only hangs, wake it", StringComparison.Ordinal));
+
+    // n5 wakes up, asks the restarted n1 for a copy, and wins the election 6 ms later. No key was lost.
+    [Fact]
+    public void A_replica_that_takes_over_before_its_copy_has_dropped_nothing() =>
+        Assert.Empty(Of("valkey-replica-wins-after-asking-for-a-copy").DataWarnings);
+}
