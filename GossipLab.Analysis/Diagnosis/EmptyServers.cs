@@ -83,6 +83,39 @@ internal static class EmptyServers
         state.Absent.Count == 0 && causes.Exists(cause => cause.Advice.Contains(Rescue, StringComparison.Ordinal))
             ? "But no election follows a restart without the state of Raft, so writes may fail." : null;
 
+    /// <summary>Warns that empty servers do not take the place of missing ones while there is no leader.</summary>
+    public static IEnumerable<string> DescribeWaiting(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        if (facts.Log.IsFiltered || facts.Log.Elections.LastOf(found => found.IsElection) is not { } election
+            || causes.Exists(cause => cause.Advice.Contains(Rescue, StringComparison.Ordinal)))
+        {
+            yield break;
+        }
+
+        var missing = state.Absent.Where(one => one.Kind != Absence.Replaced).Select(one => one.Member)
+            .Intersect(facts.Servers).Order().ToList();
+        var running = facts.Servers.Except(missing).ToList();
+        var empty = running.FindAll(IsWaiting);
+        if (missing.Count == 0 || empty.Count == 0)
+        {
+            yield break;
+        }
+
+        var last = empty.Count < running.Count
+            ? "Only if that data is gone for good, stop a server that has its data. There, "
+                + $"{RaftServers.PeersSteps} Writes that it had not got are lost."
+            : "No known line shows a running server that has it.";
+        yield return $"{facts.NamesOf(empty)} started without the state of Raft, and no election follows. Only a "
+            + $"leader can make a new server a voter, so copy all data folders, and bring back "
+            + $"{facts.NamesOf(missing)} with the old data. {last}";
+
+        bool IsWaiting(int server) => facts.By(server, election.At, facts.End)
+                .LastOf(found => found is { Kind: LogEventKind.Started, IsLateStart: false }) is { Number: 0 } start
+            && !IsAdded(facts, start) && facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeaderMissing
+                && facts.Servers.Contains(found.Author) && found.At > start.At + Replacing
+                && facts.End - found.At <= MaxPause);
+    }
+
     /// <summary>Warns of servers that last started as the only voter, and have not elected themselves.</summary>
     public static IEnumerable<string> DescribeBootstrapMode(LogFacts facts) =>
         from start in FindStartsAsOnlyVoter(facts)

@@ -131,7 +131,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var further = DescribeFirstTarget(facts).Length > 0 ? ", and of the other servers" : "";
         var isOneClient = Authors is [var author] && Servers is [_] && !facts.Servers.Contains(author);
         var first = !isOneClient || further.Length > 0 ? ""
-            : $" Begin with {facts.NamesOf(Authors)}: a client asks one server at a time, so it may reach no other.";
+            : $" A client asks one server at a time, so {facts.NamesOf(Authors)} may reach no other either.";
         return new LikelyCause(FaultKind.Unknown, members)
         {
             Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {NameTargets(facts)} "

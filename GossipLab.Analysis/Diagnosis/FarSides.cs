@@ -65,7 +65,7 @@ internal static class FarSides
 
         List<LogEvent> refusals =
             [.. FindRefusals(facts, cut).Concat(FindRefusalsOfOwnSide(facts, cut)).OrderBy(found => found.At)];
-        if (refusals is not [var first, ..])
+        if (!IsLasting(facts, cut) || refusals is not [var first, ..])
         {
             return cut;
         }
@@ -170,10 +170,12 @@ internal static class FarSides
         from refusal in refusals
         select refusal;
 
-    // A firewall that rejects connections does so from the start of the cut.
+    // A firewall that rejects connections does so from the start of the cut. The return of one member ends the cut,
+    // while the others of its side can have ended.
     private static List<LogEvent> FindRefusals(LogFacts facts, LikelyCause cut)
     {
-        if (!IsLasting(facts, cut) || facts.Log.RaftTimeouts.Where(GoesOut).ToList() is not [.., var last] timeouts)
+        if (cut.Kind != FaultKind.Partition
+            || facts.Log.RaftTimeouts.Where(GoesOut).ToList() is not [.., var last] timeouts)
         {
             return [];
         }

@@ -151,6 +151,11 @@ internal static class KeyMismatches
             return new IncidentPeriod(exclusion.From, read.At) { MayEndEarlier = true };
         }
 
+        if (lastLines.Exists(last => LastsInSecondPool(facts, exclusion.Member, last)))
+        {
+            return new IncidentPeriod(exclusion.From, Until: null);
+        }
+
         if (exclusion is not { Member: var member, AcceptedAt: { } accepted })
         {
             // No line need tie the return of an agent to an address that has never joined.
@@ -168,6 +173,15 @@ internal static class KeyMismatches
 
         return ends.Max() > accepted + Moment
             ? new IncidentPeriod(exclusion.From, ends.Max()) { MayEndEarlier = true } : default;
+    }
+
+    // The first pool removes a server within seconds. The second goes on to try it.
+    private static bool LastsInSecondPool(LogFacts facts, int member, LogEvent last)
+    {
+        var peer = PeerOf(member, last);
+        return !facts.Restarts.Any(start => start.At > last.At && (start.Author == member || start.Author == peer))
+            && facts.Echoes.Any(found => IsMismatch(found) && found.Concerns(member) && found.Concerns(peer)
+                && facts.End - found.At <= MaxRetry);
     }
 
     // A rejection for another reason shows that the message was decrypted.

@@ -402,7 +402,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             .Where(one => one is { IsFailed: false, First.IsSecondPool: false } && one.From > silentSince)
             .Where(one => outage.From - one.From <= 3 * UsualElection && Onsets.HasCredibleWitness(facts, one))
             .Select(one => one.From).Append(Onsets.OfAbsence(facts, outage).At).Min();
-        return missed >= End.At - Spreading ? "" : $" {name} had been missed since {facts.TimeOf(missed)}, so it may "
+        return missed >= From - Spreading ? "" : $" {name} had been missed since {facts.TimeOf(missed)}, so it may "
             + $"have been {LogFacts.Duration(election.At - missed)} or more.";
     }
 

@@ -345,7 +345,9 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";
         var oldNames = servers.FindAll(server => RenamedAgents.TakesNewVote(facts, server));
         var count = gone.Count(one => !oldNames.Contains(one.Member));
-        var missing = count == 1 ? "1 is missing" : $"{count} are missing";
+        var failed = state.Absent.Where(one => one.Kind == Absence.ListedAsFailed).Select(one => one.Member);
+        var bound = failed.Intersect(rest).Except(removed).Any() ? "at least " : "";
+        var missing = count == 1 ? $"{bound}1 is missing" : $"{bound}{count} are missing";
         var withoutVote = removed.Length == 0 ? "" : $", {facts.NamesOf(removed)} had no vote";
         return new LostQuorum(
             $"{who} lost their quorum{ConditionOf(facts)}: writes fail.",

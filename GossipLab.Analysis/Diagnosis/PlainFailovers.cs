@@ -98,11 +98,16 @@ internal static class PlainFailovers
             ? "" : $" {facts.AuthorOf(won)} may have had no keys at all, as no known line shows a copy: check "
                 + "INFO keyspace there.";
 
-    // Without its log, a primary that was never seen to refuse a connection can run behind a cut.
-    private static bool MayStillRun(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>
-            outage.IsOpen && !facts.Log.Members[outage.Member].HasLog
-            && (won.At - outage.From).Duration() <= MaxRequest)
+    // A primary that was never seen to refuse a connection can run behind a cut. Its log then ends with a refusal of
+    // commands.
+    private static bool MayStillRun(LogFacts facts, LogEvent won) => facts.AllOutages
+            .Where(outage => outage.IsOpen && (won.At - outage.From).Duration() <= MaxRequest)
+            .Any(outage => !facts.Log.Members[outage.Member].HasLog || EndsAsRefusingPrimary(facts, outage.Member))
         && !facts.By(won.Author, won.At - MaxRequest, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused);
+
+    private static bool EndsAsRefusingPrimary(LogFacts facts, int member) => ReplicaCauses.IsPrimary(facts, member)
+        && MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)
+        && OwnLines.FindFinalShutdown(facts, member) is null;
 
     // A primary that shuts down waits for its replicas, names those that lag, and then closes their connections.
     private static bool WasInSyncAtShutdown(LogFacts facts, LogEvent won)

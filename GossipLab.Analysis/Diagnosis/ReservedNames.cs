@@ -68,8 +68,16 @@ internal static class ReservedNames
         var told = own.Select(found => found.Subject).ToHashSet();
         told.UnionWith(own.DistinctBy(found => found.Subject).Select(found => FindOwner(facts, found)).OfType<int>());
         return own.Concat(facts.Log.Side.Of(LogEventKind.NameRefused).Where(found => !told.Contains(found.Subject)
-            && !IsRepeated(facts, found)));
+            && !IsRepeated(facts, found) && !IsAppliedAlone(facts, found)));
     }
+
+    // A majority applies a new entry within a moment. A server that catches up applies old ones alone.
+    private static bool IsAppliedAlone(LogFacts facts, LogEvent refusal) =>
+        facts.Servers.Count >= RaftServers.UsualMinimum
+        && facts.Servers.TrueForAll(server => server == refusal.Author
+            || (facts.Log.Members[server].First < refusal.At - Applying && !IsAway(facts, server)))
+        && EventIndex.Within(facts.Log.Side.Of(LogEventKind.NameRefused), refusal.At - Applying, refusal.At + Applying)
+            .All(found => found.Author == refusal.Author);
 
     // A log without its start is named after its file. The servers tell the name under which its agent runs.
     private static int? FindOwner(LogFacts facts, LogEvent own)

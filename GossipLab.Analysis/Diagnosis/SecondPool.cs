@@ -116,6 +116,12 @@ internal static class SecondPool
         .Concat(facts.OutagesOf(problem.Subject)).Any(outage => outage is { IsOpen: true, First.IsSecondPool: false }
             && LogCoverage.BeginsAfter(facts.Log.Members[problem.Author], outage.From));
 
+    // Only a member that the first pool lists as failed is removed from it by force. A tail can lack that verdict.
+    private static bool IsRemovedAfterUnseenFailure(LogFacts facts, LogEvent problem) => facts.About(problem.Subject)
+        .Where(found => !found.IsSecondPool)
+        .FirstOf(found => found.IsFailure || found.Kind is LogEventKind.Joined or LogEventKind.Left)
+        is { Kind: LogEventKind.Left, IsForced: true };
+
     // A server that is cut off for a short time does not probe every member of the first pool meanwhile.
     private static bool MissesSeveral(LogFacts facts, LogEvent problem) => facts
         .By(problem.Author, problem.At - After, problem.At + Before)
@@ -172,6 +178,7 @@ internal static class SecondPool
         problems.RemoveAll(found => CannotSendInFirst(facts, found));
         problems.RemoveAll(found => accusers.Count == 1 && MissesSeveral(facts, found));
         problems.RemoveAll(found => IsListedInFirst(facts, found));
+        problems.RemoveAll(found => IsRemovedAfterUnseenFailure(facts, found));
         problems.RemoveAll(found => IsUnmetInFirst(facts, found));
         problems.RemoveAll(found => IsOfOldName(facts, found));
         problems.RemoveAll(found => StallsInBoth(facts, found));

@@ -4,18 +4,25 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class ShardRepairs
 {
     /// <summary>How to serve again without a majority of the primaries, as running text.</summary>
-    public static readonly string Repair = AdviceSteps.AsSentences($"{NoMajority} {Rescue}\n{RestoreMajority}");
+    public static readonly string Repair = AdviceSteps.AsSentences(
+        AdviceSteps.Join($"{NoMajority} {Rescue}", BringBack, RestoreMajority));
 
     /// <summary>The condition that belongs to each advice to start a primary whose replica can have the keys.</summary>
     /// <remarks>Logs can lack a dead primary, or the lines that tell how it saves its data.</remarks>
     public const string OnlySnapshot = "A primary without appendonly has only its last snapshot, if any: a kill saves "
-        + "none, nor does every shutdown. If its replica runs and has newer keys, start it only after a failover.";
+        + "none, nor does every shutdown. If its replica has newer keys, in memory or in a file, start the primary "
+        + "only after a failover.";
 
     private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
 
-    private const string RestoreMajority = "Then wake the primaries that only hang, and start those that have their "
-        + $"data. {OnlySnapshot}\nFor that failover, and for a primary that is lost for good, run CLUSTER FAILOVER "
-        + "TAKEOVER on a replica on which INFO keyspace shows the keys.";
+    // With Redis 8.8.0, a takeover in one shard cost the 139 keys that a primary of another had taken behind a cut.
+    private const string BringBack = "Before any takeover, bring back each primary that has all its keys: repair a "
+        + "cut, wake one that hangs, start one that has saved them. A takeover restores the majority, and then "
+        + "replicas that lack keys replace such primaries too.";
+
+    private const string RestoreMajority = $"Then start the others. {OnlySnapshot}\nFor that failover, and for a "
+        + "primary that is lost for good, run CLUSTER FAILOVER TAKEOVER on a replica on which INFO keyspace shows the "
+        + "keys.";
 
     // The keys can be only in the memory of a replica that runs, and of which no line tells.
     // SAVE on an empty one would overwrite a file that has them.
@@ -121,8 +128,9 @@ internal static class ShardRepairs
         var ahead = FindReplicasAhead(facts, primaries, state);
         var promotion = AdvisePromotion(facts, ahead, hasMajority ? "FORCE" : "TAKEOVER");
         var snapshots = Succession.Find(facts, state).Select(one => one.AdviseOnSnapshot(facts)).OfType<string>();
-        var reason = hasMajority ? "" : $"{NoMajority} ";
-        var saving = AdviceSteps.Join([$"{reason}{Rescue}{NameReplicas(facts, primaries)}", promotion, .. snapshots]);
+        var rescue = Rescue + NameReplicas(facts, primaries);
+        var first = hasMajority ? rescue : AdviceSteps.Join($"{NoMajority} {rescue}", BringBack);
+        var saving = AdviceSteps.Join([first, promotion, .. snapshots]);
         var isSettled = ahead.Count > 0 && state.Absent.All(one => ahead.ContainsKey(one.Member))
             && facts.Authors.Where(one => ReplicaCauses.FindLastingLoss(facts, one) is not null)
                 .All(one => ahead.ContainsKey(ShardMembers.FindPrimaryAtEnd(facts, one) ?? -1));
@@ -155,11 +163,12 @@ internal static class ShardRepairs
         var replicas = facts.NamesOf([.. replicaByPrimary.Values.Order()]);
         return $"Do not start {ended} yet: no known line shows a final save or an append-only file, so the last "
             + $"writes can be missing on disk. If the process has ended, and INFO keyspace shows the keys on "
-            + $"{replicas}, first run CLUSTER FAILOVER {command} there.";
+            + $"{replicas}, run CLUSTER FAILOVER {command} there, unless a failover has come by itself.";
     }
 
-    // Only the lines of its start or its shutdown rule out an append-only file.
-    private static bool HasOnlySnapshot(LogFacts facts, int primary)
+    /// <summary>Returns whether a primary has neither a final save nor an append-only file.</summary>
+    /// <remarks>Only the lines of its start or its shutdown rule out such a file.</remarks>
+    public static bool HasOnlySnapshot(LogFacts facts, int primary)
     {
         var hasSavedNothing = facts.By(primary).LastOf(OwnLines.IsStartOrStop) switch
         {

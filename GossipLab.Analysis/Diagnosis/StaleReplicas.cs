@@ -81,7 +81,20 @@ internal static class StaleReplicas
         let place = mayHang ? $"If {name} only hangs, its memory" : $"The files of {name}"
         select $"{place} may have the only copy of the shard, if the files of {facts.NameOf(shard.Primary)} lack the "
             + $"keys; otherwise those can be newer. It drops its copy if {facts.NameOf(shard.Primary)} is started "
-            + "without its keys: copy and check the data files before you restart either.";
+            + "without its keys: copy and check the data files before you restart either."
+            + DescribeLaterSnapshot(facts, shard.Replica, shard.Primary);
+
+    // A replica that is shut down saves its keys, and a primary that is killed keeps its last snapshot.
+    private static string DescribeLaterSnapshot(LogFacts facts, int replica, int primary)
+    {
+        var saves = facts.Log.Side.Of(LogEventKind.Saved);
+        var own = saves.LastOf(save => save.Author == replica);
+        var isLater = own?.At > facts.Log.Members[primary].Last && ShardRepairs.HasOnlySnapshot(facts, primary);
+        return own is not { } later || !isLater || !LastCopies.HasGotKeys(facts, replica) ? ""
+            : $" {facts.NameOf(replica)} saved a snapshot at {facts.TimeOf(later.At)}, after the last line of "
+                + $"{facts.NameOf(primary)}. To keep those keys, start {facts.NameOf(replica)} first, run CLUSTER "
+                + $"FAILOVER FORCE there, and start {facts.NameOf(primary)} only after that failover.";
+    }
 
     private static IEnumerable<(int Replica, int Primary)> FindLostShards(LogFacts facts, EndState state) => (
         from replica in state.Absent

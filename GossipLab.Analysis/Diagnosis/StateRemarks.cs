@@ -67,6 +67,7 @@ internal static class StateRemarks
     [
         .. Rescues(IgnoredFiles.Describe(facts)),
         .. Warnings(EmptyServers.DescribeBootstrapMode(facts)),
+        .. Rescues(EmptyServers.DescribeWaiting(facts, causes, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
         .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts))),

@@ -40,7 +40,8 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
             + $"{former} Before you wake, start or reconnect such a replica, copy its files, and block its way to the "
             + "client port of its primary, or it drops its keys. If INFO keyspace then shows them, run SAVE and copy "
             + "that file. CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since. "
-            + "That can be more: save the primary too, and compare first. Remove the block last."
+            + "That can be more: stop its writers, and save it too. Remove the block last. The guide \"Watching a "
+            + "running cluster\" tells how to add the keys of one file to the shard."
             + election) { HasRescue = true };
     }
 

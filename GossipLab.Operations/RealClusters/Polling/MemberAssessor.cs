@@ -46,7 +46,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         var isOnlyIdle = outage is { IsIdle: true } && answers.Sum(answer => answer.OwnShare) is 1;
         var isTranslated = Redirects.AreTranslated(cluster, observers);
         var servers = new ServerCounts(cluster, members);
-        return (members, new ClusterFacts
+        return (members, SlotClaims.Describe(cluster, observers, answers) with
         {
             Expected = Expected,
             MissingServers = Expected > 0 ? 0 : servers.Missing,
@@ -65,9 +65,6 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Outage = isOnlyIdle ? null : outage?.Outage,
             IsOutageUnanimous = answers.Count > 1 && answers.TrueForAll(answer => answer.Outage is not null),
             Refusing = answers.Count(answer => answer is { Outage: not null, IsServing: false }),
-            HasRivalPrimaries = SlotClaims.Conflict(
-                cluster, Array.FindAll(observers, member => cluster.AnswerOf(member)?.Outage is null)),
-            HasReplacedPrimary = SlotClaims.Conflict(cluster, observers),
             IsOutOfSight = answers.Count > 0 && answers.TrueForAll(answer => answer.IsInNoCluster),
             Sides = Array.Exists(members, one => one.Condition == MemberCondition.Healthy) ? [] : FindSides(observers),
             CutLink = members.Count(one => one.Condition == MemberCondition.Disputed) == 2
@@ -86,8 +83,6 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             IsBehindAddressTranslation = isTranslated,
             MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
             RefusesWrites = answers.Exists(answer => answer.RefusesWrites),
-            AreAllSlotsServed = SlotClaims.AreAllServed(answers),
-            LacksSlots = SlotClaims.AreSomeMissing(answers),
             GossipsOverUdp = answers.Exists(answer => answer.GossipsOverUdp),
             Outsider = IsContactForgotten(observers) ? Contact : null,
             StaleIds = answers.Exists(answer => answer.RemovesOnlyByCommand)

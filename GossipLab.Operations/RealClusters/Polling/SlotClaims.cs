@@ -1,5 +1,6 @@
 using System.Numerics;
 using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Operations.RealClusters.Polling;
 
@@ -10,17 +11,21 @@ internal static class SlotClaims
     public static bool AreAllServed(List<PollAnswer> answers) =>
         answers.TrueForAll(answer => answer.Outage is null) && answers.Sum(answer => answer.OwnShare) is 1;
 
-    /// <summary>Returns whether the nodes that gave some answers own some of the slots, but not all.</summary>
-    public static bool AreSomeMissing(List<PollAnswer> answers) =>
-        answers.Sum(answer => answer.OwnShare) is > 0 and < 1;
-
-    /// <summary>
-    /// Returns whether two members claim the same slot, and one does not believe the other alive. Answers are of
-    /// different moments, so a slot that moves between connected members can also be claimed twice.
-    /// </summary>
+    /// <summary>Returns facts that tell only who owns the slots.</summary>
     /// <param name="cluster">The answers.</param>
-    /// <param name="members">The members to compare.</param>
-    public static bool Conflict(PolledCluster cluster, int[] members)
+    /// <param name="observers">The members whose answers count.</param>
+    /// <param name="answers">Those answers.</param>
+    public static ClusterFacts Describe(PolledCluster cluster, int[] observers, List<PollAnswer> answers) => new()
+    {
+        HasRivalPrimaries = Conflict(cluster, Array.FindAll(observers, one => cluster.AnswerOf(one)?.Outage is null)),
+        HasReplacedPrimary = Conflict(cluster, observers),
+        AreAllSlotsServed = AreAllServed(answers),
+        LacksSlots = answers.Sum(answer => answer.OwnShare) is > 0 and < 1,
+    };
+
+    // Two members claim the same slot, and one does not believe the other alive. Answers are of different moments, so
+    // a slot that moves between connected members can also be claimed twice.
+    private static bool Conflict(PolledCluster cluster, int[] members)
     {
         var claimed = BigInteger.Zero;
         foreach (var member in members)

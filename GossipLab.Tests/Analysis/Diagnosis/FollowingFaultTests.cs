@@ -181,9 +181,9 @@ public sealed class FollowingFaultTests
     {
         var steps = Of("valkey-two-primaries-are-killed-after-a-snapshot").Causes[0].Steps;
 
-        Assert.StartsWith("Do not start n1 and n2 yet", steps[1]);
-        Assert.EndsWith("on n4 and n5, first run CLUSTER FAILOVER TAKEOVER there.", steps[1]);
-        Assert.StartsWith("Then start n1 and n2 again", steps[2]);
+        Assert.StartsWith("Do not start n1 and n2 yet", steps[2]);
+        Assert.Contains("on n4 and n5, run CLUSTER FAILOVER TAKEOVER there", steps[2]);
+        Assert.StartsWith("Then start n1 and n2 again", steps[3]);
     }
 
     // The start of n1, whose log is missing, emptied its replica.
@@ -384,4 +384,36 @@ public sealed class FollowingFaultTests
     public void A_node_that_is_added_later_raises_no_doubt_about_its_clock() => Assert.DoesNotContain(
         Of("redis-node-is-added-to-a-quiet-cluster").Notes,
         note => note.Contains("clocks agree", StringComparison.Ordinal));
+
+    // n3, n4 and n5 were cut off, and n3 and n4 killed before the repair. The log of n5 is missing.
+    [Fact]
+    public void Servers_that_ended_behind_a_cut_are_down_although_the_cut_is_over() => Assert.Matches(
+        "n3 .* and n4 .* are down", Of("consul-two-servers-are-killed-before-a-cut-ends").State?.Headline);
+
+    [Fact]
+    public void New_servers_beside_a_lost_quorum_get_the_steps_for_a_recovery() => Assert.Contains(
+        Of("consul-two-lost-servers-get-empty-successors").Cautions,
+        caution => caution.StartsWith("n5 and n6 started without", StringComparison.Ordinal)
+            && caution.Contains("peers.json", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_data_of_the_only_server_that_has_any_is_to_be_copied() => Assert.Contains(
+        Of("consul-wiped-servers-wait-for-the-third").Cautions,
+        caution => caution.Contains("copy all data folders, and bring back n1", StringComparison.Ordinal));
+
+    // The machines of n2 and n3 are gone. The tails have their removal, but not their failure in the LAN pool.
+    [Fact]
+    public void A_server_that_was_removed_from_the_LAN_pool_is_no_fault_of_the_WAN_pool() => Assert.DoesNotContain(
+        Of("consul-tails-after-two-machines-are-lost").Causes, cause => cause.Kind == FaultKind.SecondPool);
+
+    // n1 has restarted, and applies refusals from 100 s before.
+    [Fact]
+    public void A_refusal_that_only_one_server_applies_is_an_old_one() => Assert.DoesNotContain(
+        Of("consul-tails-in-which-a-server-repeats-old-refusals").Causes, cause => cause.Kind == FaultKind.Rejected);
+
+    // n1 is restarted with a key. From 9 s later on, only the WAN pool sends to it.
+    [Fact]
+    public void A_wrong_key_goes_on_while_the_WAN_pool_reports_it() => Assert.Contains(
+        Of("consul-two-servers-get-a-key-in-turn").Causes,
+        cause => cause.Title.StartsWith("n1 has another encryption key", StringComparison.Ordinal));
 }

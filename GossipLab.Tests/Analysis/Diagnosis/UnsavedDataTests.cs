@@ -18,7 +18,7 @@ public sealed class UnsavedDataTests
         var steps = Of("redis-two-primaries-are-shut-down-without-a-save").OngoingFirst[0].Steps;
 
         Assert.Single(steps, step => step.Contains("CLUSTER FAILOVER TAKEOVER", StringComparison.Ordinal));
-        Assert.StartsWith("Then start n1 and n2 again.", steps[2]);
+        Assert.StartsWith("Then start n1 and n2 again.", steps[3]);
     }
 
     // n4 has 1,143 keys in memory, and 761 on its full disk.
@@ -53,4 +53,21 @@ public sealed class UnsavedDataTests
     [Fact]
     public void A_replica_that_takes_over_before_its_copy_has_dropped_nothing() =>
         Assert.Empty(Of("valkey-replica-wins-after-asking-for-a-copy").DataWarnings);
+
+    // n1 is cut off and n2 killed. After a takeover for n2, the replica of n1 won by itself, and 139 keys were lost.
+    [Fact]
+    public void Primaries_that_have_their_keys_are_brought_back_before_a_takeover_in_another_shard() => Assert.Matches(
+        "\nBefore any takeover, bring back each primary .*\nDo not start n2 yet",
+        Of("redis-one-primary-is-cut-off-and-one-killed").OngoingFirst[0].Advice);
+
+    // The same, after that takeover. n1 still runs behind the cut.
+    [Fact]
+    public void A_replaced_primary_whose_log_ends_with_a_refusal_may_still_have_its_writes() => Assert.Contains(
+        Of("redis-takeover-lets-a-stale-replica-win").Notes,
+        note => note.Contains("If the old primary still runs", StringComparison.Ordinal));
+
+    // The snapshot of n1 has 1,037 keys, and that of n5 has 1,095.
+    [Fact]
+    public void A_replica_that_saved_after_the_kill_of_its_primary_is_started_first() => Assert.Contains(
+        "start n5 first", Assert.Single(Of("redis-replica-is-shut-down-after-its-primary-is-killed").Cautions));
 }

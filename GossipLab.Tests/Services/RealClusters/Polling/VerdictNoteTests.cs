@@ -94,4 +94,24 @@ public sealed class VerdictNoteTests
 
         Assert.Contains("first copy its files", verdict.Text);
     }
+
+    [Fact]
+    public void A_replica_that_is_cut_off_is_compared_with_its_primary_before_the_repair()
+    {
+        var replica = new MemberReading("n5", MemberCondition.Disputed) { HasFailed = true };
+
+        var verdict = ClusterVerdict.Of([Answering, replica], new ClusterFacts { AreAllSlotsServed = true });
+
+        Assert.Contains("Compare INFO keyspace before you repair the network.", verdict.Text);
+    }
+
+    [Fact]
+    public void The_data_is_to_be_saved_as_soon_as_a_primary_does_not_answer()
+    {
+        var primary = new MemberReading("n1", MemberCondition.Silent);
+
+        var verdict = ClusterVerdict.Of([Answering, primary], new ClusterFacts { LacksSlots = true });
+
+        Assert.Contains("copy the data files of its shard", verdict.Text);
+    }
 }
