@@ -18,7 +18,9 @@ internal static class BlockedStarts
             return log;
         }
 
-        var turns = new EventIndex(log, found => found.Author, OwnLines.IsStartOrStop);
+        // An agent leaves some seconds before it reports its shutdown.
+        var turns = new EventIndex(log, found => found.Author, found => OwnLines.IsStartOrStop(found)
+            || (found.Kind == LogEventKind.Left && found.Subject == found.Author));
         var misses = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Suspicion
             || found.IsFailure);
         LogMember[] members = [.. log.Members];
@@ -28,7 +30,8 @@ internal static class BlockedStarts
         {
             var member = attempts[0].Author;
             var lines = new LogSilence(attempts[0].At - Moment, attempts[^1].At + Moment);
-            var mayRun = turns.Of(member, TimeSpan.MinValue, lines.From).LastOrDefault().Kind != LogEventKind.Stopped;
+            var mayRun = turns.Of(member, TimeSpan.MinValue, attempts[0].At).LastOrDefault().Kind
+                is not (LogEventKind.Stopped or LogEventKind.Left);
             if (mayRun && members[member].Exits.Count == 0 && Without(members[member], lines) is var (rest, silence)
                 && misses.Of(member, silence.From, silence.To).Any())
             {

@@ -8,6 +8,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class DemotedServers
 {
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Restart = TimeSpan.FromSeconds(10);
     private static readonly PhraseSearch OfClient = new(ProgramCatalog.Logs.SelectMany(log => log.ClientMarks));
 
@@ -89,7 +90,10 @@ internal static class DemotedServers
             return null;
         }
 
-        var asServer = facts.About(server).Where(IsStartOfServer).ToList();
+        // A start that fails has joined the second pool before.
+        var failures = facts.By(server).Where(found => found.Kind == LogEventKind.StartFailed).ToList();
+        var asServer = facts.About(server).Where(IsStartOfServer)
+            .Where(start => !failures.Exists(failure => (failure.At - start.At).Duration() <= Moment)).ToList();
         var before = asServer.LastOf(found => found.At < asClient[^1].At);
         var start = asClient.First(found => !(found.At < before?.At));
         var back = asServer.FirstOf(found => found.Author == server && found.At > start.At);

@@ -296,15 +296,10 @@ internal static class InterruptionSearch
         var first = facts.TimeOf(all.From);
         var last = facts.TimeOf(same.Max(report => report.Last));
         var when = last == first ? $"at {first}" : $"at times between {first} and {last}";
-        var latest = same[^1].First;
-
-        // A server notices a lost leader within seconds, so one that reports that much later had a leader until then.
-        var isLate = facts.Servers.Contains(latest.Author) && latest.At - all.From > MaxElection
-            && (facts.Log.Members[latest.Author].First < latest.At - FirstElection || facts.Log.Elections.Any(found =>
-                found.Kind == LogEventKind.LeadershipLost && found.Author == latest.Author
-                && (found.At - latest.At).Duration() <= FirstElection));
-        var isApart = (same[^1].LastFound > all.From || isLate) && all.Members.Count > 1;
-        var part = isApart ? $" ({facts.NameOf(latest.Author)} only from {facts.TimeOf(latest.At)} on)" : "";
+        var late = same[^1].LastFound > all.From ? same[^1].First
+            : same.Select(report => report.First).LastOf(miss => IsLateMiss(facts, miss, all.From));
+        var part = late is { } latest && all.Members.Count > 1
+            ? $" ({facts.NameOf(latest.Author)} only from {facts.TimeOf(latest.At)} on)" : "";
         var start = $"{facts.NamesOf(all.Members)} found no leader {when}{part}";
         var end = all switch
         {
@@ -338,6 +333,13 @@ internal static class InterruptionSearch
         var limit = $"That is {view}, and does not tell when or whether the cluster had none.";
         return $"{start}{end} {LeaderVacancy.DescribeStepDown(facts, all) ?? limit}";
     }
+
+    // A server notices a lost leader within seconds, so one that reports that much later had a leader until then.
+    private static bool IsLateMiss(LogFacts facts, LogEvent miss, TimeSpan first) =>
+        facts.Servers.Contains(miss.Author) && miss.At - first > MaxElection
+        && (facts.Log.Members[miss.Author].First < miss.At - FirstElection || facts.Log.Elections.Any(found =>
+            found.Kind == LogEventKind.LeadershipLost && found.Author == miss.Author
+            && (found.At - miss.At).Duration() <= FirstElection));
 
     // The time by which each of the members has reported an election again; null if one never has.
     private static TimeSpan? FindLatestEnd(LogFacts facts, List<InterruptionReport> same)

@@ -21,11 +21,22 @@ internal static class LateLeaves
 
         var leaves = new EventIndex(log, found => found.Subject, IsLeave);
         var failures = new EventIndex(log, found => found.Subject, IsListedAsFailed);
+        var starts = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Started);
+        var joins = new EventIndex(log, found => found.Subject,
+            found => found is { Kind: LogEventKind.Joined, IsSecondPool: false });
         var signs = new EventIndex(log, found => found.Subject,
             found => found.Kind is LogEventKind.Suspicion or LogEventKind.Stopped && !found.IsSecondPool);
         var events = log.Events.Where(found => !IsOfLeave(found))
-            .Select(found => IsOfFailure(found) ? found with { Kind = LogEventKind.Failed } : found);
+            .Select(found => IsOfFailure(found) ? found with { Kind = LogEventKind.Failed } : found)
+            .Select(found => IsOfRemoval(found) ? found with { IsForced = true } : found);
         return log with { Events = events.ToArray() };
+
+        // A member that has just started does not know of the failure, and takes the removal for a plain leave.
+        bool IsOfRemoval(LogEvent found) => IsLeave(found) && found.Author != found.Subject
+            && failures.Of(found.Subject, found.At - Near, found.At).LastOf(one => one.IsForced) is { } removal
+            && starts.Of(found.Author, removal.At - Near, found.At).Any()
+            && !joins.Of(found.Subject, removal.At, found.At).Any(join => join.Author == removal.Author)
+            && !leaves.Of(found.Subject, found.At - Near, found.At + Near).Any(one => one.Author == one.Subject);
 
         // Its author has missed the member, which reports no exit, and another lists that as failed in the same moment.
         bool IsOfFailure(LogEvent found) => IsLeave(found)

@@ -21,7 +21,7 @@ internal static class NewClusters
         {
             yield return new DataWarning(formed.At, $"Data is lost, unless another server still has it: {what}, "
                 + $"although {facts.NameOf(led.Author)} knew a leader at {facts.TimeOf(led.At)}. Keep the old data "
-                + "folders, check the keys, and restore a snapshot.");
+                + $"folders, and check the keys. {AdviseOnOldServers(facts, led, formed)}");
         }
         else if (HadLostServers(facts, formed))
         {
@@ -36,6 +36,25 @@ internal static class NewClusters
             ? $" The servers formed a new, empty cluster at {facts.TimeOf(formed.At)}. If there had been one before, "
                 + "its keys are gone."
             : "";
+
+    // The terms of both clusters can be equal. Raft then takes the old entries for the first ones of the new cluster.
+    // With Consul 1.7.3, such a voter kept 20 old keys and lacked new ones, until a snapshot was restored.
+    private static string AdviseOnOldServers(LogFacts facts, LogEvent led, LogEvent formed)
+    {
+        if (facts.Log.Side.Of(LogEventKind.SnapshotRestored).Any(found => found.At > formed.At))
+        {
+            return "A snapshot has been restored since.";
+        }
+
+        var returned = facts.Servers.FindAll(server => facts.Log.Members[server].First < led.At
+            && facts.Next(server, LogEventKind.Started, formed.At) is not null
+            && !facts.By(server, led.At, facts.End).Any(found => found is { Kind: LogEventKind.Started, Number: 0 }));
+        return returned.Count == 0
+            ? "Then restore a snapshot. Do not let a server with the old data join: it can vote, and keep other keys."
+            : $"{facts.NamesOf(returned)} started with the old data since, and can have other keys than the rest, also "
+                + "as a voter. Export them there (consul kv export -stale). Then restore a snapshot, which gives all "
+                + "servers the same keys.";
+    }
 
     // A server that was away at the first election gets the first entries later, from a leader that is not new.
     private static LogEvent? FindForming(LogFacts facts)

@@ -105,7 +105,9 @@ internal static class PlainFailovers
             .Any(outage => !facts.Log.Members[outage.Member].HasLog || EndsAsRefusingPrimary(facts, outage.Member))
         && !facts.By(won.Author, won.At - MaxRequest, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused);
 
+    // Only a primary without keys can be reset.
     private static bool EndsAsRefusingPrimary(LogFacts facts, int member) => ReplicaCauses.IsPrimary(facts, member)
+        && !facts.By(member).Any(found => Resets.IsReset(facts, found))
         && MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)
         && OwnLines.FindFinalShutdown(facts, member) is null;
 

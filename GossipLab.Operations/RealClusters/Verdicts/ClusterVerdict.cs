@@ -262,7 +262,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         return facts switch
         {
             { IsGossipOnly: true } => $"{agreement} Only membership was checked.",
-            { HasServers: true } or { Unchecked: [_, ..] } => $"{agreement} Writes were not checked.",
+            { HasServers: true } => $"{agreement} Writes and stored keys were not checked.",
+            { Unchecked: [_, ..] } => $"{agreement} Writes were not checked.",
             { IsBehindAddressTranslation: true } => $"{agreement} Redirects were not checked.",
             _ => agreement,
         };

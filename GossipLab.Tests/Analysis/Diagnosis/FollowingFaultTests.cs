@@ -134,8 +134,8 @@ public sealed class FollowingFaultTests
         var denial = Of("redis-vote-is-denied-after-a-swap-and-a-meet").Notes
             .Single(note => note.Contains("denied a replica its vote"));
 
-        Assert.Contains("start it only after a failover", unflagged.Advice);
-        Assert.Contains("start it only after a failover", denial);
+        Assert.Contains("start the primary only after a failover", unflagged.Advice);
+        Assert.Contains("start the primary only after a failover", denial);
     }
 
     [Theory]
@@ -190,7 +190,7 @@ public sealed class FollowingFaultTests
     [Fact]
     public void The_step_that_starts_primaries_also_protects_one_without_a_log() => Assert.Contains(
         Of("redis-two-primaries-are-killed-and-one-has-no-log").Causes.SelectMany(cause => cause.Steps),
-        step => step.StartsWith("Then ") && step.Contains("start it only after a failover"));
+        step => step.StartsWith("Then ") && step.Contains("start the primary only after a failover"));
 
     // All servers are killed 18 s after the election of n1, which n5 reports another 13 s later.
     [Fact]

@@ -34,7 +34,8 @@ public sealed class LeaderVerdictTests
 
     [Fact]
     public void Healthy_names_the_leader() => Assert.Equal(
-        "Healthy: All 3 members answer and agree. Writes were not checked. The leader is n1 according to n0, n1, n2. "
+        "Healthy: All 3 members answer and agree. Writes and stored keys were not checked. The leader is n1 "
+        + "according to n0, n1, n2. "
         + "Blocked UDP shows only in the logs, since members then probe over TCP. No write is tried, so a full disk or "
         + "a firewall between members can go unnoticed.",
         Lasting(Names(1), Names(1) with { NonVoters = [] }, Names(1)));
@@ -251,7 +252,8 @@ public sealed class LeaderVerdictTests
         var answer = Names(7) with { Peers = [RpcOf(7), RpcOf(8), RpcOf(9)] };
 
         Assert.StartsWith(
-            "Healthy: All 3 members answer and agree. Writes were not checked. The leader is 10.0.0.7:8300 ",
+            "Healthy: All 3 members answer and agree. Writes and stored keys were not checked. The leader is "
+                + "10.0.0.7:8300 ",
             Lasting(answer, answer, answer));
     }
 
