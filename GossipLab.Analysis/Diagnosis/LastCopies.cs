@@ -32,7 +32,9 @@ internal static class LastCopies
         {
             var doubt = refused[false].All(member => HasGotKeys(facts, member)) ? ""
                 : " The logs do not rule out that it is empty: check INFO keyspace before you promote it.";
-            var wait = state.MayLackMembers ? "" : " If the primary saves no keys, start it only after a failover.";
+            var wait = state.MayLackMembers ? "" : " Unless the primary has saved all its keys, start it only after a "
+                + "failover. If it has ended and none comes within a minute, run CLUSTER FAILOVER FORCE on a replica "
+                + "that has the keys.";
             yield return $"{facts.NamesOf([.. refused[false]])} {Risk} Before you start the primary, {Rescue}{doubt}"
                 + wait;
         }

@@ -111,8 +111,9 @@ internal static class PlainFailovers
         && MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)
         && OwnLines.FindFinalShutdown(facts, member) is null;
 
-    // A primary that shuts down waits for its replicas, names those that lag, and then closes their connections.
-    private static bool WasInSyncAtShutdown(LogFacts facts, LogEvent won)
+    /// <summary>Returns whether the winner of an election had all writes when its primary was shut down.</summary>
+    /// <remarks>That one waits for its replicas, names those that lag, and then closes their connections.</remarks>
+    public static bool WasInSyncAtShutdown(LogFacts facts, LogEvent won)
     {
         var last = facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
             .LastOf(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost);

@@ -178,7 +178,7 @@ internal static class StaleReplicas
                 "had writes that were not yet on their way");
         }
 
-        if (ReplacedPrimaries.FindRival(facts, won) is not null)
+        if (ReplacedPrimaries.FindRival(facts, won) is not null || PlainFailovers.WasInSyncAtShutdown(facts, won))
         {
             return null;
         }

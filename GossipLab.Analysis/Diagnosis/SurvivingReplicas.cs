@@ -39,9 +39,9 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         return new DataWarning(starts, $"The data from before the restart of {primaries} may still be on {replicas}."
             + $"{former} Before you wake, start or reconnect such a replica, copy its files, and block its way to the "
             + "client port of its primary, or it drops its keys. If INFO keyspace then shows them, run SAVE and copy "
-            + "that file. CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since. "
-            + "That can be more: stop its writers, and save it too. Remove the block last. The guide \"Watching a "
-            + "running cluster\" tells how to add the keys of one file to the shard."
+            + "that file. Then remove the block, and add the keys of that file to the primary, as the guide "
+            + "\"Watching a running cluster\" tells. CLUSTER FAILOVER FORCE on the blocked replica is quicker, but "
+            + "drops what the primary has taken since its restart."
             + election) { HasRescue = true };
     }
 

@@ -70,4 +70,14 @@ public sealed class UnsavedDataTests
     [Fact]
     public void A_replica_that_saved_after_the_kill_of_its_primary_is_started_first() => Assert.Contains(
         "start n5 first", Assert.Single(Of("redis-replica-is-shut-down-after-its-primary-is-killed").Cautions));
+
+    // A second process fails to start while n3 waits for its replica. That one takes over only 36 s later.
+    [Fact]
+    public void A_shutdown_in_sync_is_neither_a_crash_nor_a_loss_although_a_start_fails_during_it()
+    {
+        var diagnosis = Of("redis-start-fails-while-the-old-process-saves");
+
+        Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("n3 was shut down", StringComparison.Ordinal));
+        Assert.DoesNotContain(diagnosis.DataWarnings, text => text.Contains("n6 took over", StringComparison.Ordinal));
+    }
 }
