@@ -246,12 +246,12 @@ internal static class LogHealth
 
         if (RepeatedWarnings.Describe(facts) is { } repeated)
         {
-            return $"These logs do not show a healthy cluster. {repeated}";
+            return $"These logs leave open whether the cluster is healthy. {repeated}";
         }
 
         if (DescribeFormer(facts) is { } former)
         {
-            return $"These logs do not show a healthy cluster. {former}";
+            return $"These logs leave open whether the cluster is healthy. {former}";
         }
 
         return facts.Log.Listed.Any(row => row.Trouble is not null)

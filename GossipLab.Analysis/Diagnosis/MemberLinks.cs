@@ -338,6 +338,11 @@ internal sealed partial class MemberLinks(
     private string[] FindOwners(string?[] authors)
     {
         var announced = _announced.Select(one => (Member: MemberOf(one.Name), one.Address)).Distinct().ToList();
+
+        // A server that was started in a wrong data center has a second name, but is still the owner of its host.
+        var hosts = announced.Select(one => (one.Member, LogAddress.Host(one.Address))).ToHashSet();
+        announced.RemoveAll(one => DataCenterNames.Split(one.Member) is var (server, _)
+            && hosts.Contains((server, LogAddress.Host(one.Address))));
         var named = announced.Select(one => (string?)one.Member).ToHashSet();
         var exact = announced.ToLookup(one => one.Address, one => one.Member);
         var byHost = announced.Select(one => (one.Member, Host: LogAddress.Host(one.Address)))

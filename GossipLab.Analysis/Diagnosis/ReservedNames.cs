@@ -137,9 +137,10 @@ internal static class ReservedNames
         {
             Title = $"The servers refused to register {name} and its services: the name is reserved for another node "
                 + "ID, as after the loss of the data directory.",
-            Advice = $"{condition}Let {name} leave (consul leave) and start it again. Of servers, take one at a "
-                + "time, and check first that the others have a leader and all vote. Its return can cause an "
-                + "election. A client can also be started with the ID that has reserved the name (-node-id).",
+            Advice = $"{condition}Let {name} leave (consul leave), and start it again once \"consul catalog nodes\" "
+                + "no longer lists it. Of servers, take one at a time, and check first that the others have a leader "
+                + "and all vote. The leave of the leader stops writes until the next election, and a return can cause "
+                + "one. A client can also be started with the ID that has reserved the name (-node-id).",
             IsStated = true,
             From = refusals[0].At,
             To = last,

@@ -3,6 +3,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds the members that have met nobody since their start. Nobody can miss these.</summary>
 internal static class UnjoinedMembers
 {
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
     // Consul tries to join every 30 s. It waits 10 s for a connection, unless that is refused.
     private static readonly TimeSpan NextAttempt = TimeSpan.FromSeconds(35);
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
@@ -27,7 +29,8 @@ internal static class UnjoinedMembers
            {
                Title = $"{name} reached no other member at its start. It joined only itself, and then tries its "
                    + "contacts no more.",
-               Advice = $"Tell {name} to join another member, or restart it. If that fails, look at its network.",
+               Advice = $"Tell {name} to join another member at its present address, and check that its contacts are "
+                   + "up to date. If that fails, look at its network.",
                From = absent.Since.At,
                To = facts.End,
                Period = new IncidentPeriod(absent.Since.At, Until: null),
@@ -192,13 +195,13 @@ internal static class UnjoinedMembers
             && facts.Log.Members[server].Last > start.At + StoppedProcesses.Ending;
     }
 
-    // One that joins only itself at once has no other contacts.
+    // One that joins only itself at once has no other contacts. An address without a machine fails after 3 s.
     private static IEnumerable<int> FindSelfJoined(LogFacts facts) =>
         from start in facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
         where facts.Log.Program is { ReportsProbes: true, HidesJoinSuccess: false } && !facts.Log.IsFiltered
         where Reservations.HasStartedAlone(facts, start.Author, start.At - StoppedProcesses.Ending)
         let success = FindJoinOfItself(facts, start)
-        where success?.At > start.At + StoppedProcesses.Ending
+        where success?.At > start.At + Moment
         where facts.Log.Members[start.Author].First < start.At || facts.HasLeft(start.Author)
         where !facts.About(start.Author, start.At, facts.End).Any(FailedJoins.IsCompany)
         select start.Author;

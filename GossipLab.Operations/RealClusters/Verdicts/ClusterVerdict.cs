@@ -421,8 +421,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         return LoneMembers.FindZoneOfOthers(members, only) is { } zone
             ? $"{doubted}. It announces {only.Zone} as its datacenter or zone, and they {zone}. If that is a mistake, "
                 + "they may reject it for that; otherwise it seems to be cut off."
-            : $"{doubted}, so it seems to be the one that is cut off, or that they reject: see its log. "
-                + "If all members lose packets, that can be chance.";
+            : $"{doubted}, so it seems to be the one that is cut off, that they reject, or that has not "
+                + "joined them: see its log. If all members lose packets, that can be chance.";
     }
 
     // Beside members that are missed, the outage that one of them reports would read as its own.
@@ -474,7 +474,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
                 _ when facts.FormerServers.Count >= facts.MissingServers => "",
                 _ when facts.LeftServers.Count + facts.FormerServers.Count >= facts.MissingServers =>
                     " It can be any member that has failed and was removed, since the list then lacks its role. A "
-                    + $"server that has left counts too, unless it was replaced: {Join(facts.LeftServers)}.",
+                    + $"server that has left counts too, unless it was replaced: {Join(facts.LeftServers)}. If you "
+                    + "want fewer servers, lower bootstrap_expect, or give watch --expect.",
                 { Left.Count: > 0 } => $" One that was started as a client counts as missing too.{names}",
                 _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
                     + "for it in the logs. One that was started as a client counts as missing too.",

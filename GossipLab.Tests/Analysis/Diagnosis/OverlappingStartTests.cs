@@ -33,4 +33,15 @@ public sealed class OverlappingStartTests
     public void A_server_that_misses_the_leader_later_has_a_time_of_its_own_also_beside_a_client() => Assert.Contains(
         Of("consul-blocked-follower-then-a-killed-leader").Interruptions,
         effect => effect.Text.Contains("(n1 only from 17:14:19 on)", StringComparison.Ordinal));
+
+    // The port of Raft at n1 is opened again at 17:36:04. Four minutes later n1 is started in dc2.
+    [Fact]
+    public void A_start_in_a_wrong_data_center_does_not_take_its_address_from_a_server() => Assert.DoesNotContain(
+        Of("consul-wrong-datacenter-after-a-repaired-port").Incidents,
+        one => one.Title.Contains("10.61.0.11", StringComparison.Ordinal));
+
+    // n3 leaves and is started again. No machine has the addresses of its two other contacts any more.
+    [Fact]
+    public void A_server_whose_contacts_are_gone_is_told_to_join() => Assert.StartsWith(
+        "Tell n3 to join", Of("consul-server-returns-with-old-contacts").OngoingFirst[0].Advice);
 }
