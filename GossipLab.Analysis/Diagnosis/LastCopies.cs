@@ -30,13 +30,7 @@ internal static class LastCopies
             .ToLookup(member => HasStartedEmpty(facts, member));
         if (refused.Contains(false))
         {
-            var doubt = refused[false].All(member => HasGotKeys(facts, member)) ? ""
-                : " The logs do not rule out that it is empty: check INFO keyspace before you promote it.";
-            var wait = state.MayLackMembers ? "" : " Unless the primary has saved all its keys, start it only after a "
-                + "failover. If it has ended and none comes within a minute, run CLUSTER FAILOVER FORCE on a replica "
-                + "that has the keys.";
-            yield return $"{facts.NamesOf([.. refused[false]])} {Risk} Before you start the primary, {Rescue}{doubt}"
-                + wait;
+            yield return DescribeWaiting(facts, [.. refused[false]], state);
         }
 
         if (refused.Contains(true))
@@ -118,6 +112,17 @@ internal static class LastCopies
             is LogEventKind.Started or LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.PrimaryLost
             or LogEventKind.ReplicaConnected)
         is { Kind: LogEventKind.Started } start && facts.Restarts.Contains(start);
+
+    // While commands are refused, the steps of the incident tell when to start the primary.
+    private static string DescribeWaiting(LogFacts facts, List<int> replicas, EndState state)
+    {
+        var doubt = replicas.TrueForAll(member => HasGotKeys(facts, member)) ? ""
+            : " The logs do not rule out that it is empty: check INFO keyspace before you promote it.";
+        var wait = state.MayLackMembers ? "" : " Unless the primary has saved all its keys, start it only after a "
+            + "failover. If it has ended and none comes within a minute, run CLUSTER FAILOVER FORCE on a replica that "
+            + "has the keys.";
+        return $"{facts.NamesOf(replicas)} {Risk} Before you start the primary, {Rescue}{doubt}{wait}";
+    }
 
     private static LogEvent? FindOriginOfKeys(LogFacts facts, int member) => facts.By(member).LastOf(found => found.Kind
         is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized

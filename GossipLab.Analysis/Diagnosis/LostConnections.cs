@@ -261,7 +261,7 @@ internal sealed class LostConnections(LogFacts facts)
             from loss in Refusals.Concat(closed).OrderBy(one => one.At).TakeLast(MaxLosses)
             where !reasons.Of(0, loss.At - Moment, loss.At + Moment).Any(reason => IsReason(reason, loss))
                 && !facts.By(loss.Author, loss.At, loss.At + MaxDetection / 3).Any(next => IsRepair(next, loss))
-                && !ReplicationPeers.IsDropped(facts.Log, loss) && !IsTimeout(loss)
+                && !ReplicationPeers.IsClosedByAuthor(facts.Log, loss) && !IsTimeout(loss)
             select loss;
 
         // A spare replica moves to a primary that has lost all of its own.

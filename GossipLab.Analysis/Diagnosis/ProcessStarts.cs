@@ -61,7 +61,7 @@ internal sealed class ProcessStarts
                 stops[found.Subject] = null;
             }
             else if (found.Kind is LogEventKind.PrimaryLost or LogEventKind.ReplicaLost or LogEventKind.PrimaryRefused
-                && !ReplicationPeers.IsDropped(log, found))
+                && !ReplicationPeers.IsClosedByAuthor(log, found))
             {
                 lastLoss = found.At;
             }

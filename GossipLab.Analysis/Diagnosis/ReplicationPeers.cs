@@ -20,7 +20,13 @@ internal static class ReplicationPeers
     // A replica names its primary before each attempt.
     private static readonly TimeSpan MaxAttempt = TimeSpan.FromSeconds(5);
 
-    /// <summary>Returns whether the author itself closed the lost connection, as it does after a timeout.</summary>
+    /// <summary>Returns whether the author itself closed a lost connection, so that its peer can still run.</summary>
+    public static bool IsClosedByAuthor(ClusterLog log, LogEvent loss) => IsDropped(log, loss)
+        || (loss.Kind == LogEventKind.ReplicaLost && EventIndex
+            .Within(log.Side.Of(LogEventKind.ReplicaBufferFull), loss.At - Moment, loss.At)
+            .Any(drop => drop.Author == loss.Author));
+
+    /// <summary>Returns whether the author closed a lost connection after a timeout.</summary>
     public static bool IsDropped(ClusterLog log, LogEvent loss) => IsLoss(loss)
         && EventIndex.Within(EventIndex.AsArray(log.ReplicationDrops), loss.At - Moment, loss.At)
             .Any(drop => drop.Author == loss.Author);
@@ -114,7 +120,7 @@ internal static class ReplicationPeers
     /// <summary>Returns whether a line can show the end of a member: it has no other reason or address.</summary>
     public static bool CanBeAbout(LogFacts facts, LogEvent line, int member)
     {
-        if (line.Author == member || IsDropped(facts.Log, line))
+        if (line.Author == member || IsClosedByAuthor(facts.Log, line))
         {
             return false;
         }

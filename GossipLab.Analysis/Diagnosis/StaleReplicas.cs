@@ -41,7 +41,8 @@ internal static class StaleReplicas
             || (primary.Kind == Absence.Down && primary.Since.At - replica.Since.At > MaxSpread))
         where primary.Kind != Absence.StillFlagged
         where MayHaveRunWithout(facts, primary, replica) && !HasSuccessor(facts, primary)
-        select DescribeAway(facts.NameOf(replica.Member), facts.NameOf(primary.Member))).Take(MaxTold);
+        let mayHang = primary.Kind != Absence.Left && !HasEnded(causes, primary.Member)
+        select DescribeAway(facts.NameOf(replica.Member), facts.NameOf(primary.Member), mayHang)).Take(MaxTold);
 
     /// <summary>Adds to the advice for a replaced primary that is down what its start does to its files.</summary>
     public static LikelyCause WithRescue(LogFacts facts, LikelyCause incident, EndState state)
@@ -106,14 +107,17 @@ internal static class StaleReplicas
         where !HasSuccessor(facts, primary) && ReplicaCauses.IsPrimary(facts, primary.Member)
         select (replica.Member, primary.Member)).Take(MaxTold);
 
-    private static string DescribeAway(string replica, string primary) =>
-        $"{replica}, a replica of {primary}, may lack its last writes. It can take over as soon as it is back, and "
-        + $"{primary} then drops them. First copy the data files of both, then run SAVE on {replica} if it answers. If "
-        + $"{primary} only hangs, wake it: its memory has all keys. If it has ended and its files have them, start it. "
-        + $"In both cases bring {replica} back only when all other primaries report cluster_state:ok. {primary} itself "
-        + "does so too early, while the others still flag it. If it has ended, and its files have no keys or older "
-        + $"ones than {replica}, do not start it until {replica} has taken over. After a restart, a replica does that "
-        + "only with CLUSTER FAILOVER FORCE.";
+    private static string DescribeAway(string replica, string primary, bool mayHang)
+    {
+        var hang = mayHang ? $" If {primary} only hangs, wake it: its memory has all keys." : "";
+        return $"{replica}, a replica of {primary}, may lack its last writes. It can take over as soon as it is back, "
+            + $"and {primary} then drops them. First copy the data files of both, then run SAVE on {replica} if it "
+            + $"answers.{hang} If {primary} has ended and its files have the keys, start it. Then bring {replica} back "
+            + $"only when all other primaries report cluster_state:ok. {primary} itself does so too early, while the "
+            + $"others still flag it. If it has ended, and its files have no keys or older ones than {replica}, do not "
+            + $"start it until {replica} has taken over. After a restart, a replica does that only with CLUSTER "
+            + "FAILOVER FORCE.";
+    }
 
     private static bool HasEnded(List<LikelyCause> causes, int member) => causes.Exists(cause =>
         cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart

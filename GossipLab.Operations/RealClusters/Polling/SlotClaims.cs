@@ -20,7 +20,7 @@ internal static class SlotClaims
         HasRivalPrimaries = Conflict(cluster, Array.FindAll(observers, one => cluster.AnswerOf(one)?.Outage is null)),
         HasReplacedPrimary = Conflict(cluster, observers),
         AreAllSlotsServed = AreAllServed(answers),
-        LacksSlots = answers.Sum(answer => answer.OwnShare) is > 0 and < 1,
+        SlotShare = answers.Sum(answer => answer.OwnShare),
     };
 
     // Two members claim the same slot, and one does not believe the other alive. Answers are of different moments, so

@@ -352,14 +352,14 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         { Unlinked: [_, ..] } when AllAnswer(members) => "Before you repair the link or fail over, copy the data files "
             + "of the replica and its primary. Then run SAVE on both, and keep those files too: the repair drops what "
             + "only one has, and the one with fewer keys can have writes that the other lacks.",
-        { AreAllSlotsServed: true } when AllAnswer(members) && members.Any(member => member.HasFailed) =>
-            "A replica that is cut off drops its keys when it reaches a primary that has restarted. Compare INFO "
-            + "keyspace before you repair the network. If the replica has more, copy its files, then run SAVE there.",
+        { SlotShare: 1 } when AllAnswer(members) && members.Any(member => member.HasFailed) =>
+            "A node that is cut off can drop its keys when it is back, as a replica does whose primary has restarted. "
+            + "Before you repair the network, copy its files, then run SAVE there, and keep that file too.",
         _ when AllAnswer(members) => null,
-        { Outage: not null } or { Unlinked: [_, ..] } or { LacksSlots: true } => "Before you start a node or repair "
-            + "the network, copy the data files of its shard. Then run SAVE on those of its nodes that still run, and "
-            + "copy that file too: a node that returns can drop its keys, or empty another. If SAVE fails, repair that "
-            + "before a failover.",
+        { Outage: not null } or { Unlinked: [_, ..] } or { SlotShare: > 0 and < 1 } => "Before you start a node or "
+            + "repair the network, copy the data files of its shard. Then run SAVE on those of its nodes that still "
+            + "run, and copy that file too: a node that returns can drop its keys, or empty another. If SAVE fails, "
+            + "repair that before a failover.",
         _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
         { AreAllSlotsServed: true } when members.All(one => one.Answers || one.Refusal is not null) =>
             "A node that returns as a replica drops its own keys. If it can have writes that its primary lacks, save "

@@ -159,8 +159,8 @@ public sealed record ClusterFacts
     /// <summary>Whether the primaries that answer own all slots, and no member reports an outage.</summary>
     public bool AreAllSlotsServed { get; init; }
 
-    /// <summary>Whether the primaries that answer own only a part of the slots. False without slots.</summary>
-    public bool LacksSlots { get; init; }
+    /// <summary>The share of the slots that the primaries which answer claim: 1 for all, 0 without slots.</summary>
+    public double SlotShare { get; init; }
 
     /// <summary>Whether a primary reports a state in which it refuses writes with the default settings.</summary>
     public bool MayRefuseWrites { get; init; }

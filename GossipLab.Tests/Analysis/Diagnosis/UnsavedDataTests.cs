@@ -80,4 +80,9 @@ public sealed class UnsavedDataTests
         Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("n3 was shut down", StringComparison.Ordinal));
         Assert.DoesNotContain(diagnosis.DataWarnings, text => text.Contains("n6 took over", StringComparison.Ordinal));
     }
+
+    // n5 is frozen. Its primary closes the connection at the limit of the output buffer.
+    [Fact]
+    public void A_connection_that_a_primary_closes_for_a_full_buffer_does_not_show_an_end() => Assert.DoesNotContain(
+        Of("redis-frozen-replica-fills-its-buffer").Causes, cause => cause.Kind == FaultKind.StoppedProcess);
 }

@@ -377,7 +377,7 @@ public sealed class ClusterVerdictTests
 
     [Fact]
     public void A_server_that_is_missing_because_it_has_left_is_named() => Assert.EndsWith(
-        "counts too, unless it was replaced: n2.",
+        "unless it was replaced: n2. If you want fewer servers, lower bootstrap_expect, or give watch --expect.",
         ClusterVerdict.Of([], new ClusterFacts { MissingServers = 1, LeftServers = ["n2"] }).Text);
 
     [Fact]

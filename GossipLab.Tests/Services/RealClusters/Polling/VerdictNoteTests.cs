@@ -96,13 +96,12 @@ public sealed class VerdictNoteTests
     }
 
     [Fact]
-    public void A_replica_that_is_cut_off_is_compared_with_its_primary_before_the_repair()
+    public void A_replica_that_is_cut_off_is_saved_before_the_repair()
     {
         var replica = new MemberReading("n5", MemberCondition.Disputed) { HasFailed = true };
+        var facts = new ClusterFacts { SlotShare = 1, Outage = "n5 reaches only 0 of 3 primaries.", Refusing = 1 };
 
-        var verdict = ClusterVerdict.Of([Answering, replica], new ClusterFacts { AreAllSlotsServed = true });
-
-        Assert.Contains("Compare INFO keyspace before you repair the network.", verdict.Text);
+        Assert.Contains("then run SAVE there", ClusterVerdict.Of([Answering, replica], facts).Text);
     }
 
     [Fact]
@@ -110,7 +109,7 @@ public sealed class VerdictNoteTests
     {
         var primary = new MemberReading("n1", MemberCondition.Silent);
 
-        var verdict = ClusterVerdict.Of([Answering, primary], new ClusterFacts { LacksSlots = true });
+        var verdict = ClusterVerdict.Of([Answering, primary], new ClusterFacts { SlotShare = 0.5 });
 
         Assert.Contains("copy the data files of its shard", verdict.Text);
     }
