@@ -9,7 +9,8 @@ internal static class EmptyServers
 
     private const string Rescue =
         "Start the servers that still have their data, if any is down.\nIf no leader follows, copy all data folders, "
-        + $"and stop a server that has its data. There, {RaftServers.PeersSteps} Writes that it had not got are lost.";
+        + $"and stop a server that has its data and voted to the end. There, {RaftServers.PeersSteps} Writes that it "
+        + "had not got are lost.";
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
@@ -102,7 +103,7 @@ internal static class EmptyServers
         }
 
         var last = empty.Count < running.Count
-            ? "Only if that data is gone for good, stop a server that has its data. There, "
+            ? "Only if that data is gone for good, stop a server that has its data and voted to the end. There, "
                 + $"{RaftServers.PeersSteps} Writes that it had not got are lost."
             : "No known line shows a running server that has it.";
         yield return $"{facts.NamesOf(empty)} started without the state of Raft, and no election follows. Only a "
@@ -111,9 +112,22 @@ internal static class EmptyServers
 
         bool IsWaiting(int server) => facts.By(server, election.At, facts.End)
                 .LastOf(found => found is { Kind: LogEventKind.Started, IsLateStart: false }) is { Number: 0 } start
-            && !IsAdded(facts, start) && facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeaderMissing
-                && facts.Servers.Contains(found.Author) && found.At > start.At + Replacing
-                && facts.End - found.At <= MaxPause);
+            && !MayHaveMetLeader(facts, start) && facts.Log.Elections.Any(found =>
+                found.Kind == LogEventKind.LeaderMissing && facts.Servers.Contains(found.Author)
+                && found.At > start.At + Replacing && facts.End - found.At <= MaxPause);
+    }
+
+    // A leader sends its data to a new server within seconds, and the log of that leader can be missing. So a server
+    // counts as empty only if it has missed a leader from its start on, and no line shows one since.
+    private static bool MayHaveMetLeader(LogFacts facts, LogEvent start)
+    {
+        var firstMiss = facts.Log.Elections.FirstOf(found => found.Kind == LogEventKind.LeaderMissing
+            && facts.Servers.Contains(found.Author) && found.At >= start.At);
+        var signs = facts.Log.KnownLeaders.Concat(facts.Log.Side.Of(LogEventKind.FirstEntries))
+            .Concat(facts.Log.Side.Of(LogEventKind.SnapshotInstalled)).Where(found => found.Author == start.Author)
+            .Concat(facts.Log.Registrations);
+        return !(firstMiss?.At - start.At <= Replacing) || IsAdded(facts, start)
+            || signs.Any(found => found.At >= start.At);
     }
 
     /// <summary>Warns of servers that last started as the only voter, and have not elected themselves.</summary>

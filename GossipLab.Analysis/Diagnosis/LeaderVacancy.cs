@@ -217,7 +217,9 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
                 : "Unless a server whose log is missing was elected";
             var restart = facts.Next(Leader, LogEventKind.Started, End.At + Moment);
             var back = restart is { } start ? $", was started again at {facts.TimeOf(start.At)}" : "";
-            return $"{end}{back}, and no election follows in these logs. {limit}, the cluster has no leader, and "
+            var sequel = facts.Log.Elections.Any(one => one.Kind == LogEventKind.LeadershipAcquired && one.At > End.At)
+                ? "no leader that stays" : "no election";
+            return $"{end}{back}, and {sequel} follows in these logs. {limit}, the cluster has no leader, and "
                 + "writes fail. An election needs a majority of the servers.";
         }
 

@@ -74,7 +74,11 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         FindStart(facts) is { } lost && (WasRemovedBy(facts, server, lost - MaxRemoval)
             || (WasRemovedBy(facts, server, lost) && HasBegunRemoval(facts, server, lost))
             || IsOutsideLastList(facts, server, lost))
-        && !WasLastToLeave(facts, server);
+        && !WasLastToLeave(facts, server) && !IsRecoveredSince(facts, server, lost);
+
+    /// <summary>Returns whether a server has taken its voters from peers.json after a time.</summary>
+    public static bool IsRecoveredSince(LogFacts facts, int server, TimeSpan time) =>
+        facts.Log.Side.Of(LogEventKind.PeersRecovered).Any(found => found.Author == server && found.At > time);
 
     // The last voter leaves the gossip, but cannot remove itself from Raft.
     private static bool WasLastToLeave(LogFacts facts, int server) => facts.About(server)
@@ -149,7 +153,8 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // Only a leader can add a server again, so one that it had removed does not help to elect the next.
     private static string DescribeFormerVoters(LogFacts facts, List<AbsentMember> gone, List<int> away)
     {
-        if (FindStart(facts) is null)
+        // A recovery with peers.json replaces the list of voters.
+        if (FindStart(facts) is not { } lost || facts.Servers.Exists(server => IsRecoveredSince(facts, server, lost)))
         {
             return "";
         }

@@ -342,6 +342,7 @@ internal static class RaftPort
                    .LastOrDefault(found => IsChange(found) && !found.IsFailure)
                let last = facts.About(server).LastOrDefault(IsChange)
                where before is { Kind: LogEventKind.Left, IsForced: true } && last.Kind == LogEventKind.Joined
+               where !LostQuorum.IsRecoveredSince(facts, server, vacancy.From)
                select Removals.FindFirstReport(facts, before);
 
         static bool IsChange(LogEvent found) => found is { IsAnnouncement: true, IsSecondPool: false }

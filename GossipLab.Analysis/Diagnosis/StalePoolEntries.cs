@@ -7,6 +7,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class StalePoolEntries
 {
+    private static readonly TimeSpan Starting = TimeSpan.FromSeconds(5);
+
     /// <summary>Returns the first such entry that problems are about.</summary>
     public static Explanation? Find(LogFacts facts)
     {
@@ -31,12 +33,21 @@ internal static class StalePoolEntries
             .Select(member => (int?)member).FirstOrDefault();
     }
 
-    // The first pool admits it only with the right data center.
-    private static bool IsBackIn(LogFacts facts, int server, int entry) =>
-        facts.About(server).LastOf(found => found.Author != server && !found.IsSecondPool
-            && (found.IsFailure || found.Kind is LogEventKind.Joined or LogEventKind.Left))
-            is { Kind: LogEventKind.Joined } join
-        && !facts.About(entry, join.At, facts.End).Any(found => found.Kind == LogEventKind.Refutation);
+    // The first pool admits it only with the right data center. It can fail later for another reason.
+    private static bool IsBackIn(LogFacts facts, int server, int entry)
+    {
+        var start = facts.About(entry).FirstOf(found => found.Kind == LogEventKind.Joined)?.At;
+        var changes = facts.About(server).Where(found => found.Author != server && !found.IsSecondPool
+            && (found.IsFailure || found.Kind is LogEventKind.Joined or LogEventKind.Left)).ToList();
+        if (changes.LastOf(found => found.Kind == LogEventKind.Joined) is not { } join)
+        {
+            return false;
+        }
+
+        var hasStayed = changes[^1] == join
+            || (join.At > start && facts.Next(server, LogEventKind.Started, join.At + Starting) is null);
+        return hasStayed && !facts.About(entry, join.At, facts.End).Any(found => found.Kind == LogEventKind.Refutation);
+    }
 
     private static Explanation Explain(LogFacts facts, int entry, int server)
     {

@@ -44,4 +44,25 @@ public sealed class OverlappingStartTests
     [Fact]
     public void A_server_whose_contacts_are_gone_is_told_to_join() => Assert.StartsWith(
         "Tell n3 to join", Of("consul-server-returns-with-old-contacts").OngoingFirst[0].Advice);
+
+    // n6 has replaced n1, and has all 52 keys. The logs lack that of the leader, which gave it its vote.
+    [Fact]
+    public void A_new_server_that_has_followed_a_leader_is_not_taken_for_empty() => Assert.DoesNotContain(
+        Of("consul-new-voter-is-the-last-with-the-data").Notes,
+        note => note.Contains("started without the state of Raft", StringComparison.Ordinal));
+
+    // n1 is recovered with peers.json. It is elected five times, and n6 deposes it each time.
+    [Fact]
+    public void The_elections_and_the_vote_of_a_recovered_server_are_not_denied()
+    {
+        var diagnosis = Of("consul-recovered-server-is-deposed-again-and-again");
+
+        Assert.Contains("no leader that stays follows", diagnosis.Interruptions[0].Text);
+        Assert.DoesNotContain("no vote", diagnosis.State?.Text);
+    }
+
+    // n4 has run in dc2, and is back in dc1. Then the network is divided in halves. Failed requests are left out.
+    [Fact]
+    public void An_old_entry_of_the_WAN_pool_does_not_hide_a_later_partition() => Assert.Contains(
+        Of("consul-partition-beside-an-old-entry").Causes, cause => cause.Kind == FaultKind.Partition);
 }
