@@ -52,8 +52,8 @@ internal static class NewClusters
         return returned.Count == 0
             ? "Then restore a snapshot. Do not let a server with the old data join: it can vote, and keep other keys."
             : $"{facts.NamesOf(returned)} started with the old data since, and can have other keys than the rest, also "
-                + "as a voter. Export them there (consul kv export -stale). Then restore a snapshot, which gives all "
-                + "servers the same keys.";
+                + "as a voter. Export them there (consul kv export -stale). A restored snapshot gives all servers "
+                + "the same keys again; take a new one for that, unless you want to go back to an old one.";
     }
 
     // A server that was away at the first election gets the first entries later, from a leader that is not new.
