@@ -7,10 +7,8 @@ internal static class EmptyServers
     private const string RestartAdvice =
         "Check that it is a voter again before you stop another server, and keep its data directory across restarts.";
 
-    private const string Rescue =
-        "Start the servers that still have their data, if any is down.\nIf no leader follows, copy all data folders, "
-        + $"and stop a server that has its data and voted to the end. There, {RaftServers.PeersSteps} Writes that it "
-        + "had not got are lost.";
+    private const string Rescue = "Start the servers that still have their data, if any is down.\nIf no leader "
+        + $"follows, copy all data folders. {RaftServers.Recovery}";
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
@@ -84,50 +82,33 @@ internal static class EmptyServers
         state.Absent.Count == 0 && causes.Exists(cause => cause.Advice.Contains(Rescue, StringComparison.Ordinal))
             ? "But no election follows a restart without the state of Raft, so writes may fail." : null;
 
-    /// <summary>Warns that empty servers do not take the place of missing ones while there is no leader.</summary>
+    /// <summary>Warns that servers which start empty do not replace missing ones while none leads.</summary>
+    /// <remarks>
+    /// It does not say who has the data. A leader sends it within a second, and its log can be missing. In two trials,
+    /// a guess from the other lines pointed away from the best copy.
+    /// </remarks>
     public static IEnumerable<string> DescribeWaiting(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
+        // A server that the others do not reach finds no leader, also if they have one.
+        var present = facts.Servers.Except(state.Absent.Select(one => one.Member)).ToList();
         if (facts.Log.IsFiltered || facts.Log.Elections.LastOf(found => found.IsElection) is not { } election
-            || causes.Exists(cause => cause.Advice.Contains(Rescue, StringComparison.Ordinal)))
+            || causes.Exists(cause => cause.Advice.Contains(Rescue, StringComparison.Ordinal))
+            || !state.Absent.Any(one => one.Kind != Absence.Replaced && facts.Servers.Contains(one.Member))
+            || !present.Exists(HasStartedEmpty))
         {
             yield break;
         }
 
-        var missing = state.Absent.Where(one => one.Kind != Absence.Replaced).Select(one => one.Member)
-            .Intersect(facts.Servers).Order().ToList();
-        var running = facts.Servers.Except(missing).ToList();
-        var empty = running.FindAll(IsWaiting);
-        if (missing.Count == 0 || empty.Count == 0)
-        {
-            yield break;
-        }
+        yield return "A server has started with an empty data folder, and no election follows in these logs. Only a "
+            + "leader can give such a server the data and a vote, so new servers do not restore a majority. Copy all "
+            + "data folders. If too many voters are gone for good, see the guide \"Watching a running cluster\" on a "
+            + "recovery: these logs do not tell which server has the most data.";
 
-        var last = empty.Count < running.Count
-            ? "Only if that data is gone for good, stop a server that has its data and voted to the end. There, "
-                + $"{RaftServers.PeersSteps} Writes that it had not got are lost."
-            : "No known line shows a running server that has it.";
-        yield return $"{facts.NamesOf(empty)} started without the state of Raft, and no election follows. Only a "
-            + $"leader can make a new server a voter, so copy all data folders, and bring back "
-            + $"{facts.NamesOf(missing)} with the old data. {last}";
-
-        bool IsWaiting(int server) => facts.By(server, election.At, facts.End)
+        bool HasStartedEmpty(int server) => facts.By(server, election.At, facts.End)
                 .LastOf(found => found is { Kind: LogEventKind.Started, IsLateStart: false }) is { Number: 0 } start
-            && !MayHaveMetLeader(facts, start) && facts.Log.Elections.Any(found =>
-                found.Kind == LogEventKind.LeaderMissing && facts.Servers.Contains(found.Author)
-                && found.At > start.At + Replacing && facts.End - found.At <= MaxPause);
-    }
-
-    // A leader sends its data to a new server within seconds, and the log of that leader can be missing. So a server
-    // counts as empty only if it has missed a leader from its start on, and no line shows one since.
-    private static bool MayHaveMetLeader(LogFacts facts, LogEvent start)
-    {
-        var firstMiss = facts.Log.Elections.FirstOf(found => found.Kind == LogEventKind.LeaderMissing
-            && facts.Servers.Contains(found.Author) && found.At >= start.At);
-        var signs = facts.Log.KnownLeaders.Concat(facts.Log.Side.Of(LogEventKind.FirstEntries))
-            .Concat(facts.Log.Side.Of(LogEventKind.SnapshotInstalled)).Where(found => found.Author == start.Author)
-            .Concat(facts.Log.Registrations);
-        return !(firstMiss?.At - start.At <= Replacing) || IsAdded(facts, start)
-            || signs.Any(found => found.At >= start.At);
+            && !IsAdded(facts, start) && facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeaderMissing
+                && present.Contains(found.Author) && found.At > start.At + Replacing
+                && facts.End - found.At <= MaxPause);
     }
 
     /// <summary>Warns of servers that last started as the only voter, and have not elected themselves.</summary>

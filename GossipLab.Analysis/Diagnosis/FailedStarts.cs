@@ -202,9 +202,13 @@ internal static class FailedStarts
     private static string AdviseOnRecovery(LogFacts facts, IReadOnlyList<int> damaged, string? error)
     {
         var rest = facts.Servers.Except(damaged).Order().ToList();
-        var steps = rest.Count == 0 ? "Restore a snapshot to a new cluster, unless another server has its data."
-            : $"Copy all data folders.\nThen stop {facts.NameOf(rest[0])}, {RaftServers.PeersSteps}"
-                + "\nOnce it leads, start the others with empty data folders. Writes that it had not got are lost.";
+        var steps = rest switch
+        {
+            [] => "Restore a snapshot to a new cluster, unless another server has its data.",
+            [var only] => $"Copy all data folders.\nThen stop {facts.NameOf(only)}, {RaftServers.PeersSteps}"
+                + "\nOnce it leads, start the others with empty data folders. Writes that it had not got are lost.",
+            _ => $"Copy all data folders.\n{RaftServers.Recovery}",
+        };
         return $"The data of {facts.NamesOf(damaged)} is damaged: \"{error}\". Too few voters are left for a leader. "
             + steps;
     }

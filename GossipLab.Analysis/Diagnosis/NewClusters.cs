@@ -50,7 +50,8 @@ internal static class NewClusters
             && facts.Next(server, LogEventKind.Started, formed.At) is not null
             && !facts.By(server, led.At, facts.End).Any(found => found is { Kind: LogEventKind.Started, Number: 0 }));
         return returned.Count == 0
-            ? "Then restore a snapshot. Do not let a server with the old data join: it can vote, and keep other keys."
+            ? "If they are missing, restore a snapshot. A server that joins with data from before that time can vote, "
+                + "and keep other keys than the rest."
             : $"{facts.NamesOf(returned)} started with the old data since, and can have other keys than the rest, also "
                 + "as a voter. Export them there (consul kv export -stale). A restored snapshot gives all servers "
                 + "the same keys again; take a new one for that, unless you want to go back to an old one.";

@@ -9,6 +9,11 @@ internal static class RaftServers
     public const string PeersSteps = "write raft/peers.json into its data folder, with [{\"id\": \"ID\", \"address\": "
         + "\"HOST:8300\"}] and the ID from its file node-id, and start it.";
 
+    /// <summary>How to recover if several servers can have data. A voter that was behind once lacked 30 keys.</summary>
+    public const string Recovery = "Compare last_log_term, then last_log_index, in \"consul info\" on all servers, and "
+        + $"stop them. On the one with the highest, {PeersSteps} Once it leads, start the others with empty data "
+        + "folders. Writes that it had not got are lost.";
+
     /// <summary>The smallest number of servers that survives a failure.</summary>
     public const int UsualMinimum = 3;
 

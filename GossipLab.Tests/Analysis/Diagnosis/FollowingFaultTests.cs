@@ -390,16 +390,12 @@ public sealed class FollowingFaultTests
     public void Servers_that_ended_behind_a_cut_are_down_although_the_cut_is_over() => Assert.Matches(
         "n3 .* and n4 .* are down", Of("consul-two-servers-are-killed-before-a-cut-ends").State?.Headline);
 
-    [Fact]
-    public void New_servers_beside_a_lost_quorum_get_the_steps_for_a_recovery() => Assert.Contains(
-        Of("consul-two-lost-servers-get-empty-successors").Cautions,
-        caution => caution.StartsWith("n5 and n6 started without", StringComparison.Ordinal)
-            && caution.Contains("peers.json", StringComparison.Ordinal));
-
-    [Fact]
-    public void The_data_of_the_only_server_that_has_any_is_to_be_copied() => Assert.Contains(
-        Of("consul-wiped-servers-wait-for-the-third").Cautions,
-        caution => caution.Contains("copy all data folders, and bring back n1", StringComparison.Ordinal));
+    [Theory]
+    [InlineData("consul-two-lost-servers-get-empty-successors")]
+    [InlineData("consul-wiped-servers-wait-for-the-third")]
+    public void Empty_servers_beside_a_lost_quorum_get_the_advice_to_copy_the_data(string recording) => Assert.Contains(
+        Of(recording).Cautions,
+        caution => caution.Contains("do not restore a majority. Copy all data folders.", StringComparison.Ordinal));
 
     // The machines of n2 and n3 are gone. The tails have their removal, but not their failure in the LAN pool.
     [Fact]

@@ -47,9 +47,8 @@ public sealed class OverlappingStartTests
 
     // n6 has replaced n1, and has all 52 keys. The logs lack that of the leader, which gave it its vote.
     [Fact]
-    public void A_new_server_that_has_followed_a_leader_is_not_taken_for_empty() => Assert.DoesNotContain(
-        Of("consul-new-voter-is-the-last-with-the-data").Notes,
-        note => note.Contains("started without the state of Raft", StringComparison.Ordinal));
+    public void The_advice_on_a_recovery_names_no_server_as_empty_or_as_the_one_with_the_data() => Assert.DoesNotMatch(
+        @"\bn\d", Assert.Single(Of("consul-new-voter-is-the-last-with-the-data").Cautions));
 
     // n1 is recovered with peers.json. It is elected five times, and n6 deposes it each time.
     [Fact]
