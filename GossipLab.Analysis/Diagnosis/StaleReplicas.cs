@@ -112,7 +112,7 @@ internal static class StaleReplicas
         var hang = mayHang ? $" If {primary} only hangs, wake it: its memory has all keys." : "";
         return $"{replica}, a replica of {primary}, may lack its last writes. It can take over as soon as it is back, "
             + $"and {primary} then drops them. First copy the data files of both, then run SAVE on {replica} if it "
-            + $"answers.{hang} If {primary} has ended and its files have the keys, start it. Then bring {replica} back "
+            + $"answers.{hang} If {primary} has ended and its files have all keys, start it. Then bring {replica} back "
             + $"only when all other primaries report cluster_state:ok. {primary} itself does so too early, while the "
             + $"others still flag it. If it has ended, and its files have no keys or older ones than {replica}, do not "
             + $"start it until {replica} has taken over. After a restart, a replica does that only with CLUSTER "
