@@ -102,7 +102,7 @@ internal static class EmptyServers
         yield return "A server has started with an empty data folder, and no election follows in these logs. Only a "
             + "leader can give such a server the data and a vote, so new servers do not restore a majority. Copy all "
             + "data folders. If too many voters are gone for good, see the guide \"Watching a running cluster\" on a "
-            + "recovery: these logs do not tell which server has the most data.";
+            + "recovery. It tells how to find the server with the most data.";
 
         bool HasStartedEmpty(int server) => facts.By(server, election.At, facts.End)
                 .LastOf(found => found is { Kind: LogEventKind.Started, IsLateStart: false }) is { Number: 0 } start
