@@ -115,6 +115,7 @@ internal static class DiagnoseCommand
             summary = diagnosis.Summary,
             coverage = diagnosis.Coverage,
             notes = diagnosis.Notes,
+            dataRescue = diagnosis.Rescues,
             premise = diagnosis.Premise,
             state = diagnosis.State is { } state ? JsonOf(state, diagnosis.Log) : null,
             interruptions = diagnosis.Interruptions.Select(one => new

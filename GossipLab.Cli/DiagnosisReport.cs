@@ -19,7 +19,8 @@ internal static class DiagnosisReport
         text.Append(diagnosis.State?.Details is [_, ..] details ? Line(details) : "");
         text.Append(diagnosis.Coverage is { } coverage ? Line(coverage) : "");
         text.Append(diagnosis.Causes.Count == 0 ? Line(diagnosis.Summary) : "");
-        text.AppendJoin("", diagnosis.Notes.Select(note => Line($"Note: {note}")));
+        text.AppendJoin("", diagnosis.Rescues.Select(note => Line($"{ClusterDiagnosis.RescueLabel}: {note}")));
+        text.AppendJoin("", diagnosis.Notes.Except(diagnosis.Rescues).Select(note => Line($"Note: {note}")));
         foreach (var (index, cause) in diagnosis.OngoingFirst.Index())
         {
             text.Append(Line($"\nIncident {index + 1}, {diagnosis.Describe(cause)}:"));

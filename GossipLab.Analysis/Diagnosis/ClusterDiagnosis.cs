@@ -19,6 +19,9 @@ public enum DiagnosisVerdict
 /// <summary>Explains why members were suspected or declared failed, from the logs of one or more members.</summary>
 public sealed record ClusterDiagnosis
 {
+    /// <summary>The label that a report has to give each of the <see cref="Rescues"/>: steps refer to it.</summary>
+    public const string RescueLabel = "Data rescue";
+
     /// <summary>The log that was explained.</summary>
     public required ClusterLog Log { get; init; }
 
@@ -93,6 +96,9 @@ public sealed record ClusterDiagnosis
 
     /// <summary>Those of the notes that warn of lost data.</summary>
     public IReadOnlyList<string> DataWarnings { get; init; } = [];
+
+    /// <summary>Those of the cautions and warnings that say how to save keys that a node may still have.</summary>
+    public IReadOnlyList<string> Rescues { get; init; } = [];
 
     /// <summary>Those of the warnings that are about some writes before a later loss, and need no action now.</summary>
     public IReadOnlyList<string> EarlierLosses { get; init; } = [];

@@ -140,7 +140,8 @@ internal static class DataLosses
         };
         var canBeSaved = facts.DataWarnings.Exists(warning => warning.HasRescue)
             || IgnoredFiles.FindStarts(facts).Any();
-        var rescue = canBeSaved ? " Some may not be gone yet: save it before any repair, as the note says." : "";
+        var rescue = !canBeSaved ? ""
+            : $" Some may not be gone yet: save it before any repair, {DestructiveRepairs.AsRescueSays}.";
         return $"Data may have been lost {times}. {extent}{rescue}{unknown}";
     }
 
@@ -226,7 +227,8 @@ internal static class DataLosses
         where !PlainFailovers.HasEndedInSync(facts, turn)
         where facts.Next(member, LogEventKind.Following, turn.At)?.At <= turn.At + StoppedProcesses.Ending
         from load in facts.By(member, turn.At, facts.End).Where(IsChangeOfData).Take(1)
-        where load.Kind == LogEventKind.LoadedKeys && !FindSources(facts, load).Any()
+        where load.Kind == LogEventKind.LoadedKeys && FindSources(facts, load).All(source =>
+            source.Author != turn.Subject && facts.By(source.Author).Any(one => one.Kind == LogEventKind.Identified))
         where facts.Next(member, LogEventKind.ReplicationResumed, turn.At)?.At <= load.At
         select load;
 

@@ -6,8 +6,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class DestructiveRepairs
 {
-    private const string AsTheNoteSays = "as the note says";
-    private const string SaveFirst = $"First save the data, {AsTheNoteSays}.";
+    /// <summary>The words by which a step refers to the notes that say how to save keys.</summary>
+    public const string AsRescueSays = $"as the \"{ClusterDiagnosis.RescueLabel}\" note says";
+
+    private const string SaveFirst = $"First save the data, {AsRescueSays}.";
 
     // The rules that tell which node has the last copy need lines that logs can lack.
     private const string GeneralCaution = "These logs do not tell which node has the latest keys. A node that returns "
@@ -21,10 +23,18 @@ internal static class DestructiveRepairs
     /// <summary>Returns a diagnosis in which each repair that is still to be done mentions the rescue.</summary>
     public static ClusterDiagnosis Prevent(LogFacts facts, List<Caution> cautions, ClusterDiagnosis diagnosis)
     {
-        var isWarned = facts.DataWarnings.Exists(warning => warning.HasRescue);
-        if (isWarned || cautions.Exists(caution => caution.HasRescue) || PlainFailovers.HasRescue(facts))
+        var warnings = facts.DataWarnings.FindAll(warning => warning.HasRescue);
+        string[] ofFailovers = PlainFailovers.HasRescue(facts) ? [.. PlainFailovers.Describe(facts)] : [];
+        string[] rescues =
+        [
+            .. cautions.Where(caution => caution.HasRescue).Select(caution => caution.Text),
+            .. warnings.Select(warning => warning.Text),
+            .. ofFailovers,
+        ];
+        if (rescues.Length > 0)
         {
-            return WithRescue(diagnosis, isWarned);
+            var marked = diagnosis with { Cautions = [.. diagnosis.Cautions, .. ofFailovers], Rescues = rescues };
+            return WithRescue(marked, isWarned: warnings.Count > 0);
         }
 
         if (facts.Log.Program.IsOfReplica is null || FindCaution(facts, diagnosis) is not { } general)
@@ -36,6 +46,7 @@ internal static class DestructiveRepairs
         {
             Cautions = [.. diagnosis.Cautions, general],
             Notes = [general, .. diagnosis.Notes],
+            Rescues = [general],
         };
         return WithRescue(cautioned, isWarned: false);
     }
@@ -70,7 +81,7 @@ internal static class DestructiveRepairs
         LikelyCause Amend(LikelyCause incident)
         {
             var isTold = isWarned
-                ? incident.Advice.Contains(AsTheNoteSays, StringComparison.Ordinal) : HasOwnRescue(incident);
+                ? incident.Advice.Contains(AsRescueSays, StringComparison.Ordinal) : HasOwnRescue(incident);
             return !IsOpen(incident) || isTold
                 ? incident : incident with { Advice = AdviceSteps.Join(SaveFirst, incident.Advice) };
         }

@@ -82,33 +82,45 @@ internal static class EmptyServers
         state.Absent.Count == 0 && causes.Exists(cause => cause.Advice.Contains(Rescue, StringComparison.Ordinal))
             ? "But no election follows a restart without the state of Raft, so writes may fail." : null;
 
-    /// <summary>Warns that servers which start empty do not replace missing ones while none leads.</summary>
+    /// <summary>Warns of servers that have started empty, while others are missing and none leads.</summary>
     /// <remarks>
     /// It does not say who has the data. A leader sends it within a second, and its log can be missing. In two trials,
-    /// a guess from the other lines pointed away from the best copy.
+    /// a guess from the other lines pointed away from the best copy. Without the empty ones, an election is safe.
     /// </remarks>
-    public static IEnumerable<string> DescribeWaiting(LogFacts facts, List<LikelyCause> causes, EndState state)
+    public static IEnumerable<string> DescribeWaiting(LogFacts facts, EndState state)
     {
         // A server that the others do not reach finds no leader, also if they have one.
         var present = facts.Servers.Except(state.Absent.Select(one => one.Member)).ToList();
-        if (facts.Log.IsFiltered || facts.Log.Elections.LastOf(found => found.IsElection) is not { } election
-            || causes.Exists(cause => cause.Advice.Contains(Rescue, StringComparison.Ordinal))
-            || !state.Absent.Any(one => one.Kind != Absence.Replaced && facts.Servers.Contains(one.Member))
-            || !present.Exists(HasStartedEmpty))
+        var election = facts.Log.Elections.LastOf(found => found.IsElection && !IsOld(found));
+        var empty = present.FindAll(HasStartedEmpty);
+        if (facts.Log.IsFiltered || empty.Count == 0
+            || !state.Absent.Any(one => one.Kind != Absence.Replaced && facts.Servers.Contains(one.Member)))
         {
             yield break;
         }
 
-        yield return "A server has started with an empty data folder, and no election follows in these logs. Only a "
-            + "leader can give such a server the data and a vote, so new servers do not restore a majority. Copy all "
-            + "data folders. If too many voters are gone for good, see the guide \"Watching a running cluster\" on a "
+        var hasRivals = facts.Servers.Count - empty.Count > 1 || !facts.AreAllServersKnown;
+        var risk = !hasRivals ? "Copy all data folders." : "At the address of a voter, it votes for any server, also "
+            + "for one that lacks writes. So if there is no leader, copy all data folders, and stop the empty servers "
+            + "before you start one that is down. Start them again once there is a leader.";
+        yield return "A server has started with an empty data folder, and no election follows in these logs. "
+            + $"{risk} If the servers that have data elect none, see the guide \"Watching a running cluster\" on a "
             + "recovery. It tells how to find the server with the most data.";
 
-        bool HasStartedEmpty(int server) => facts.By(server, election.At, facts.End)
-                .LastOf(found => found is { Kind: LogEventKind.Started, IsLateStart: false }) is { Number: 0 } start
-            && !IsAdded(facts, start) && facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeaderMissing
-                && present.Contains(found.Author) && found.At > start.At + Replacing
-                && facts.End - found.At <= MaxPause);
+        bool HasStartedEmpty(int server) =>
+            facts.By(server).LastOf(found => found is { Kind: LogEventKind.Started, IsLateStart: false }) is { } start
+            && (election is null ? HasLostState(facts, start) : start.Number == 0 && start.At >= election.Value.At)
+            && !IsAdded(facts, start) && (IsLeaderMissed(start) || IsMajorityInDoubt(start));
+
+        // A server that joins hears of old elections too.
+        bool IsOld(LogEvent report) => report.Kind == LogEventKind.LeaderElected && state.Absent.Any(one =>
+            one.Since.At < report.At && facts.NameOf(one.Member) == LateElections.NameOfWinner(facts.Log, report));
+
+        bool IsLeaderMissed(LogEvent start) => facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeaderMissing
+            && present.Contains(found.Author) && found.At > start.At + Replacing && facts.End - found.At <= MaxPause);
+
+        bool IsMajorityInDoubt(LogEvent start) => facts.Restarts.Contains(start) && HasLostState(facts, start)
+            && 2 * (present.Count - 1) <= facts.Servers.Count;
     }
 
     /// <summary>Warns of servers that last started as the only voter, and have not elected themselves.</summary>
@@ -188,12 +200,13 @@ internal static class EmptyServers
     private static bool IsAdded(LogFacts facts, LogEvent start) => facts.Log.Side.Of(LogEventKind.NonVoterAdded)
         .Any(found => found.Subject == start.Author && found.At >= start.At);
 
-    // The others report the election of a server whose log is missing.
+    // The others report the election of a server whose log is missing, or begins later.
     private static IEnumerable<LogEvent> FindWins(LogFacts facts) =>
         from found in facts.Log.Elections
         let name = LateElections.NameOfWinner(facts.Log, found)
         from winner in found.Kind == LogEventKind.LeadershipAcquired ? [found.Author]
-            : facts.Servers.Where(server => facts.Log.Members[server] is { HasLog: false } one && one.Name == name)
+            : facts.Servers.Where(server =>
+                facts.NameOf(server) == name && !(facts.Log.Members[server].First < found.At - Moment))
         select found with { Author = winner };
 
     // A write is acknowledged when two of three servers have it, and the winner need not be one of them.
@@ -216,7 +229,12 @@ internal static class EmptyServers
                 + $"it. Writes from its absence are then gone.{amount} {rescue}") { HasRescue = hasRescue };
         }
 
-        return away.Length == 0 ? null : new DataWarning(election.At, $"Data may be lost: {winner} was elected at "
+        if (away.Length == 0)
+        {
+            return DescribeDrop(facts, start, election);
+        }
+
+        return new DataWarning(election.At, $"Data may be lost: {winner} was elected at "
             + $"{facts.TimeOf(election.At)} while {facts.NamesOf(away)} was away, so with the vote of {emptied}, which "
             + $"was back without the state of Raft. Writes that had not reached {winner} are then gone. {rescue}")
         {
@@ -233,6 +251,18 @@ internal static class EmptyServers
             return outage is not null && since < start.At;
         }
     }
+
+    // One entry can be a transaction with many keys.
+    private static DataWarning? DescribeDrop(LogFacts facts, LogEvent start, LogEvent election) =>
+        EventIndex.Within(facts.Log.Side.Of(LogEventKind.EntriesDropped), election.At, facts.End)
+            .FirstOf(line => line.Author != start.Author && line.Author != election.Author
+                && !facts.Log.Elections.Any(known => known.IsElection && known.Author == line.Author
+                    && known.At > election.At && known.At < line.At - StartDuration)) is not { } drop ? null
+            : new DataWarning(election.At, $"Data may be lost: {facts.AuthorOf(election)} was elected at "
+                + $"{facts.TimeOf(election.At)}, when {facts.AuthorOf(start)} was back without the state of Raft and "
+                + $"could vote for it. {facts.AuthorOf(drop)} had entries that it lacked, and dropped them at "
+                + $"{facts.TimeOf(drop.At)}. They can be acknowledged writes: check the latest keys, and keep any "
+                + $"earlier copy of the data folder of {facts.AuthorOf(drop)}.");
 
     // It was missed while the server that has lost its state still ran, and was not back well before that loss.
     private static bool HasMissedEntries(LogFacts facts, int server, LogEvent start) => facts.OutagesOf(server).Any(

@@ -98,8 +98,9 @@ internal static class LoneLeaders
     {
         if (DescribeFailedRecovery(facts).Any())
         {
-            return $"Choose one way. Repeat the recovery, as the note says, and keep {facts.NamesOf(servers)} down. Or "
-                + "start a majority of the old voters with their data, and let the recovered server join them empty.";
+            return "Choose one way. Repeat the recovery, as the note on peers.json says, and keep "
+                + $"{facts.NamesOf(servers)} down. Or start a majority of the old voters with their data, and let the "
+                + "recovered server join them empty.";
         }
 
         var leader = FindLasting(facts)

@@ -3,8 +3,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says what the members that are missing at the end mean for the clients of the cluster.</summary>
 internal static class LostService
 {
-    private const string WithoutVote = "A leader has removed it from the voters, so its start alone does not restore "
-        + "the majority. Bring back the other servers first, or repair their network if they run. Then start it.";
+    private const string WithoutVote = "A leader has removed it from the voters, so it lacks the later writes. Bring "
+        + "back the other servers first, or repair their network if they run. Start it once they have a leader.";
 
     private const int MaxListed = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
@@ -224,7 +224,8 @@ internal static class LostService
     {
         var them = cause.Members.Count == 1 ? "it" : "them";
         var hasServer = cause.Members.Any(facts.Servers.Contains);
-        var needsCopy = facts.DataWarnings.Exists(loss => loss.At > cause.From)
+        var mayHideLoss = isLost && facts.Servers.Exists(server => !facts.By(server).Any(IsStart));
+        var needsCopy = (mayHideLoss || facts.DataWarnings.Exists(loss => loss.At > cause.From))
             && !facts.DataWarnings.Exists(loss => loss.HasRescue); // Such a warning gets a step of its own.
         var copy = needsCopy ? "Copy the data folders first.\n" : "";
         return cause switch
@@ -234,14 +235,14 @@ internal static class LostService
                 && (FindRemoval(facts, former) > cause.From || LostQuorum.WasRemovedBefore(facts, former)) =>
                 $"{copy}{WithoutVote}\n{cause.Advice}",
             _ when isLost && hasServer && IsLastingEnd(cause) => $"{copy}Start each server that is down, with its "
-                + $"data: writes need a majority of the servers.\n{cause.Advice}",
+                + $"data: writes need a majority of the servers.\n{RaftServers.LastResort}\n{cause.Advice}",
             _ when hasServer && IsLastingEnd(cause) => $"{copy}Start each server that is down, with its data, and stop "
                 + "no other meanwhile: writes need a majority of the servers. Replace one only while the others have a "
                 + $"leader.\n{cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var frozen] }
                 when isLost && hasServer && LostQuorum.WasRemovedBefore(facts, frozen) =>
-                "A leader has removed it from the voters, so its return alone does not restore the majority. Bring "
-                + $"back the other servers first. Then wake or start it.\n{cause.Advice}",
+                "A leader has removed it from the voters, so it lacks the later writes. Bring back the other "
+                + $"servers first. Wake or start it once they have a leader.\n{cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var ended] }
                 when RaftPort.RefusalsOf(facts, ended).Any(refusal => refusal.At > cause.From)
                 && !FrozenProcesses.IsBehindFirewall(facts, cause, ended) => "Start the server "
@@ -277,6 +278,8 @@ internal static class LostService
                 + "was down too, and members found no leader then. Stop one server at a time, and see it vote again.",
             _ => cause.Advice,
         };
+
+        static bool IsStart(LogEvent found) => found.Kind == LogEventKind.Started;
 
         bool IsFullDiskOfOther(LikelyCause disk) => disk.Kind == FaultKind.DiskWriteFailed
             && !disk.Members.Any(cause.Members.Contains) && disk.From <= cause.Period.Until && disk.To >= cause.From;

@@ -93,7 +93,12 @@ internal static class MemberCauses
         var lines = FirstOccurrence.UntilAccepted(facts, all.FindAll(found => found.Kind == kind));
         var member = lines.Where(found => found.IsJoin).Select(found => found.Author)
             .FirstOrDefault(FindMostNamed(facts, lines));
-        var own = lines.FindAll(found => found.Concerns(member));
+        var concerning = lines.FindAll(found => found.Concerns(member));
+        var own = concerning.FindAll(found => !SharedIds.IsOfBystander(facts, found));
+        if (own.Count == 0)
+        {
+            return SharedIds.ExplainBystander(facts, member, concerning);
+        }
 
         // A member that has changed its data center rejects its own old entry too.
         var changed = all.Where(one => one.Kind == LogEventKind.OtherDatacenter && one.Author == one.Subject)
@@ -112,7 +117,7 @@ internal static class MemberCauses
             _ when others.Length == 0 => $"it {@is} of another data center",
             _ => $"it {@is} of another data center than {facts.NamesOf(others)}",
         };
-        var exclusion = Exclusion.Of(facts, member, own);
+        var exclusion = Exclusion.Of(facts, member, concerning);
         var former = kind == LogEventKind.SameId ? FindFormerName(facts, member, named, own[0].At) : null;
         var who = former is { } old
             ? $"The agent at the address of {facts.NameOf(old)}, which started as {facts.NameOf(member)},"
@@ -133,8 +138,7 @@ internal static class MemberCauses
             {
                 _ when former is not null => "If its new name is a mistake, start it under the old one. Otherwise "
                     + "delete the file node-id in its data folder. Another agent with the new name needs no change.",
-                LogEventKind.SameId => "Give it an id of its own: delete the file node-id in its data folder, and in "
-                    + "the image that it was copied from.",
+                LogEventKind.SameId => SharedIds.Advise(facts, member),
                 _ => "Give it the data center of the cluster, or the contacts of its own data center.",
             },
             IsStated = true,

@@ -14,6 +14,10 @@ internal static class RaftServers
         + $"stop them. On the one with the highest, {PeersSteps} Once it leads, start the others with empty data "
         + "folders. Writes that it had not got are lost.";
 
+    /// <summary>What to do if the servers that a majority needs cannot be started.</summary>
+    public const string LastResort = "If too few can return with their data, start no empty ones in their place. "
+        + "Only then follow the guide \"Watching a running cluster\" on a recovery, which can lose writes.";
+
     /// <summary>The smallest number of servers that survives a failure.</summary>
     public const int UsualMinimum = 3;
 
@@ -197,6 +201,7 @@ internal static class RaftServers
             .. state.Absent.Where(one => one.Kind is Absence.Down or Absence.ListedAsFailed
                     || (one.Kind == Absence.Suspected && areAllMissed))
                 .Where(one => facts.Log.Members[one.Member].Last <= one.Since.At).Select(one => one.Member)
+                .Union(state.Absent.Select(one => one.Member).Where(one => FailedStarts.FindError(facts, one) != null))
                 .Intersect(facts.Servers).Order(),
         ];
         var isLed = facts.Servers.Except(silent).Any(server => Leads(facts, server));

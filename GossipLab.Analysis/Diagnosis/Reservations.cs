@@ -42,7 +42,11 @@ internal static class Reservations
         cause is { Kind: FaultKind.ReplicationBroken, Members: [var member], Period.Until: { } until }
         && facts.By(member, until, until).Any(found => found.Kind == LogEventKind.Promoted)
         && facts.Next(member, LogEventKind.Synchronized, until) is null
-            ? cause with { Title = $"{cause.Title} {MayRemain}" }
+            ? cause with
+            {
+                Title = $"{cause.Title} {MayRemain}",
+                Advice = AdviceSteps.Under($"Before {facts.NameOf(member)} becomes a replica again:", cause.Advice),
+            }
             : cause;
 
     /// <summary>Returns an incident whose advice orders no repair that may have been done.</summary>

@@ -9,9 +9,9 @@ internal static class ShardRepairs
 
     /// <summary>The condition that belongs to each advice to start a primary whose replica can have the keys.</summary>
     /// <remarks>Logs can lack a dead primary, or the lines that tell how it saves its data.</remarks>
-    public const string OnlySnapshot = "A primary without appendonly has only its last snapshot, if any: a kill saves "
-        + "none, nor does every shutdown. If its replica has newer keys, in memory or in a file, start the primary "
-        + "only after a failover.";
+    public const string OnlySnapshot = "A primary without appendonly in its configuration file has only its last "
+        + "snapshot, if any: a kill saves none, nor does every shutdown. If its replica has newer keys, in memory or "
+        + "in a file, start the primary only after a failover.";
 
     private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
 
@@ -95,7 +95,8 @@ internal static class ShardRepairs
         var (saving, starting) = Plan(facts, primaries, state, hasMajority: withoutMajority is null);
         if (facts.Survivors.Count > 0)
         {
-            saving = AdviceSteps.Join("First save the keys of a replica that is away, as the note says.", saving);
+            var first = $"First save the keys of a replica that is away, {DestructiveRepairs.AsRescueSays}.";
+            saving = AdviceSteps.Join(first, saving);
         }
 
         var advice = blocking switch

@@ -67,7 +67,8 @@ internal static class StateRemarks
     [
         .. Rescues(IgnoredFiles.Describe(facts)),
         .. Warnings(EmptyServers.DescribeBootstrapMode(facts)),
-        .. Rescues(EmptyServers.DescribeWaiting(facts, causes, state)),
+        .. Rescues(EmptyServers.DescribeWaiting(facts, state)),
+        .. Rescues(NewerSnapshots.Describe(facts, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
         .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts))),

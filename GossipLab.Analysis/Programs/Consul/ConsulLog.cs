@@ -244,6 +244,7 @@ internal static class ConsulLog
         {
             Subject = before.LastIndexOf(BeforeName) is >= 0 and var at ? before[(at + BeforeName.Length)..] : default,
             IsJoin = before.Contains("Failed to join", StringComparison.OrdinalIgnoreCase),
+            Number = after.Contains("' with member '", StringComparison.Ordinal) ? SharedIds.ListedTwice : null,
         };
 
     // The field is empty if the server knows no leader. Its form depends on the version and on the format of the log.

@@ -270,12 +270,12 @@ internal static class RedisLog
             + "restarted shows whom it misses. Run CLUSTER MEET there with the new address of each of those, and "
             + "once the other way: a node learns its own new address only when it is met. Then check "
             + "master_link_status on each replica.",
-        [FaultKind.FailoverBlocked] = "Bring the primary back if it is still down and has all its data, as after a "
-            + "shutdown that wrote \"DB saved on disk\", or with appendonly: an empty one, or one with an old "
-            + "snapshot, makes the replica drop its keys. If it runs behind a cut, repair that: it can have the only "
-            + "copy of the last writes.\nOtherwise run CLUSTER FAILOVER FORCE on the replica if INFO keyspace shows "
-            + "the keys. An empty one is the last resort. That needs the votes of a majority of the primaries: if it "
-            + "cannot get them, use TAKEOVER. What it has not replicated is lost.",
+        [FaultKind.FailoverBlocked] = "If the primary hangs or runs behind a cut, bring it back: it can have the only "
+            + "copy of the last writes.\nIf it has ended, find out which of the two has the later keys, since the "
+            + "other will drop its own. Without appendonly in its configuration file, the primary has only its last "
+            + "snapshot: count its keys with redis-check-rdb, and those of the replica with INFO keyspace.\nIf the "
+            + "primary has the later keys, start it. Otherwise run CLUSTER FAILOVER FORCE on the replica, or TAKEOVER "
+            + "if most primaries are away. What it has not replicated is lost.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
             + "Until then it gets no data, so a failover either does not come, or loses writes. Compare INFO keyspace "
             + "on both before: the replica then drops its keys, also if its primary has restarted with fewer.",

@@ -8,7 +8,8 @@ public sealed class AfterRecoveryTests
     // n1 and n2 are killed, and n3 is recovered. Then either n1 joins empty and is killed, or n3 is killed.
     [Theory]
     [InlineData("consul-second-outage-after-a-recovery", "Start n1 first", "Do not start n2 with the old data")]
-    [InlineData("consul-recovered-server-is-killed", "First save the data, as the note says.\nStart n3 first",
+    [InlineData("consul-recovered-server-is-killed",
+        "First save the data, as the \"Data rescue\" note says.\nStart n3 first",
         "Do not start n1 and n2 with the old data")]
     public void All_incidents_of_a_second_outage_give_the_same_order(string recording, string first, string stale)
     {

@@ -271,7 +271,7 @@ public sealed class RepairAttemptTests
 
     [Fact]
     public void After_a_recovery_the_other_servers_must_not_return_with_their_old_data() => Assert.StartsWith(
-        "First save the data, as the note says.\nDo not just start a server with its old data",
+        "First save the data, as the \"Data rescue\" note says.\nDo not just start a server with its old data",
         Of("consul-recovered-from-peers-json").OngoingFirst[0].Advice);
 
     [Fact]

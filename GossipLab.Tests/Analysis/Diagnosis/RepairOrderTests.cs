@@ -64,7 +64,8 @@ public sealed class RepairOrderTests
     [InlineData("redis-cut-off-replica-has-the-only-copy")]
     [InlineData("redis-tails-of-a-cut-off-replica-and-a-kill")]
     public void A_repair_that_can_destroy_the_last_copy_comes_after_its_rescue(string recording) =>
-        Assert.StartsWith("First save the data, as the note says.", Of(recording).OngoingFirst[0].Advice);
+        Assert.StartsWith(
+            "First save the data, as the \"Data rescue\" note says.", Of(recording).OngoingFirst[0].Advice);
 
     [Fact]
     public void A_voter_is_to_leave_only_when_the_other_servers_are_back() => Assert.StartsWith(

@@ -22,7 +22,7 @@ public sealed class SequenceOfFaultsTests
     [InlineData("redis-cut-off-then-shutdown",
         "r1 is down (since 09:14:45; missed already at 09:14:29, and not back since). Data may have been lost "
         + "at 09:14:28. It can be from before that time. "
-        + "Some may not be gone yet: save it before any repair, as the note says.")]
+        + "Some may not be gone yet: save it before any repair, as the \"Data rescue\" note says.")]
     [InlineData("consul-cut-off-then-shutdown",
         "c3 is down (since 09:14:51; missed already at 09:14:28, and not back since).")]
     [InlineData("redis-cut-off-then-replaced",

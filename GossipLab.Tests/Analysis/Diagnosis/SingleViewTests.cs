@@ -154,7 +154,7 @@ public sealed class SingleViewTests
         Assert.EndsWith(
             "Data may have been lost at about 05:43:00 and 05:44:29. "
                 + "One or more shards lost all their keys, if they had any. "
-                + "Some may not be gone yet: save it before any repair, as the note says.",
+                + "Some may not be gone yet: save it before any repair, as the \"Data rescue\" note says.",
             diagnosis.State?.Headline);
         Assert.Contains(diagnosis.DataWarnings, text => text.Contains("n3, a primary, was cut off"));
     }

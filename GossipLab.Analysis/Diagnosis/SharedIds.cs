@@ -1,0 +1,42 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Tells agents that share a node id from a newcomer that only suffers from them. Once the servers list both, every
+/// join fails, as the newcomer refuses their list. Seen with Consul 1.7.3.
+/// </summary>
+internal static class SharedIds
+{
+    /// <summary>The number of a line that is about an id of two listed members, not about its author's.</summary>
+    public const byte ListedTwice = 2;
+
+    private const string NewId = "delete the file node-id in its data folder, and in the image that it was copied "
+        + "from, and restart it.";
+
+    /// <summary>Returns whether a join has failed because of two members of which its author is neither.</summary>
+    public static bool IsOfBystander(LogFacts facts, LogEvent line) =>
+        line is { Kind: LogEventKind.SameId, IsJoin: true, Number: ListedTwice } && line.Subject != line.Author
+        && !(line.Line >= 0 && facts.Log.Texts[line.Line]
+            .Contains($"'{facts.NameOf(line.Author)}'", StringComparison.Ordinal));
+
+    /// <summary>Returns how to repair a member that is rejected for its id.</summary>
+    public static string Advise(LogFacts facts, int member) =>
+        $"Give {facts.NameOf(member)} an id of its own: {NewId} If it had the id first, do that to its copy instead.";
+
+    /// <summary>Returns the incident of a newcomer that has only such lines.</summary>
+    public static Explanation ExplainBystander(LogFacts facts, int member, List<LogEvent> lines)
+    {
+        var name = facts.NameOf(member);
+        var cause = new LikelyCause(FaultKind.Rejected, [member])
+        {
+            Title = $"{name} cannot join, because two other members have the same node id.",
+            Advice = $"Keep the id of {name}. Of the two members in the quoted lines, give the later one an id of its "
+                + $"own: {NewId}",
+            IsStated = true,
+            For = [facts.Cite($"{LogFacts.Count(lines.Count, "line")} with this reason.", lines.ToHashSet().Contains)],
+        };
+        return new Explanation(cause, Exclusion.Of(facts, member, lines).Contains)
+        {
+            Recurrence = new(Recovery.Join, $"{name} could not join, because two other members had the same node id."),
+        };
+    }
+}
