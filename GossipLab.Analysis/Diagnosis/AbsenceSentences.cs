@@ -3,6 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Puts the members that take no part at the end of the logs into words.</summary>
 internal static class AbsenceSentences
 {
+    private const int MaxDated = 6;
     private const string MayBeBack = "may be back after a leave or removal, or may still be away";
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
@@ -198,6 +199,12 @@ internal static class AbsenceSentences
         if (times.Distinct().Count() == 1)
         {
             return $"{names} {(isOne ? one : several)} ({times[0]})";
+        }
+
+        if (same.Count > MaxDated)
+        {
+            var first = same.Select(absent => absent.Since).MinBy(since => since.At);
+            return $"{names} {several} (the first {first.Write(facts.Log.Times)})";
         }
 
         var dated = same.Zip(times, (absent, time) => $"{facts.NameOf(absent.Member)} ({time})");

@@ -33,9 +33,7 @@ internal sealed class ClockSkewSearch(ClusterLog log)
     /// <summary>Returns the logs that differ from the one with which most reports agree.</summary>
     public List<ClockSkew> Find()
     {
-        var logs = log.Events.Where(found => !found.IsSecondPool && SharedReport.Of(found) is not null)
-            .GroupBy(found => found.Author).Select(own => WithoutRetries(own).TakeLast(MaxOfLog).ToList())
-            .OrderByDescending(own => own.Count).ToList();
+        var logs = FindReports().OrderByDescending(own => own.Count).ToList();
         var longest = logs.Take(MaxReferences).ToList();
         var reference = longest.MaxBy(own => longest.Where(other => other != own).Sum(one => CountShared(own, one)));
         if (reference is null)
@@ -50,6 +48,21 @@ internal sealed class ClockSkewSearch(ClusterLog log)
             .Select(own => (Reports: own, Skew: Align(own))).ToList();
         var skews = firstPass.Select(one => one.Skew is { Kind: SkewKind.Constant } ? one.Skew : Align(one.Reports));
         return [.. skews.OfType<ClockSkew>().OrderBy(skew => skew.Author)];
+    }
+
+    // Returns the last reports of each log. One whose partner is too old to be among those would seem to lack one.
+    private IEnumerable<List<LogEvent>> FindReports()
+    {
+        var logs = log.Events.Where(found => !found.IsSecondPool && SharedReport.Of(found) is not null)
+            .GroupBy(found => found.Author).Select(own => WithoutRetries(own).ToList()).ToList();
+        var old = (logs.Count > 1 ? logs : []).SelectMany(own => own.SkipLast(MaxOfLog))
+            .ToLookup(found => (SharedReport.Of(found), Slot: found.At.Ticks / MinSkew.Ticks));
+        return logs.Select(own => own.TakeLast(MaxOfLog).Where(found => !HasOldPartner(found)).ToList())
+            .Where(own => own.Count > 0);
+
+        bool HasOldPartner(LogEvent found) => Enumerable.Range(-1, 3)
+            .SelectMany(step => old[(SharedReport.Of(found), found.At.Ticks / MinSkew.Ticks + step)])
+            .Any(other => other.Author != found.Author && (other.At - found.At).Duration() <= MinSkew);
     }
 
     // An attempt that is repeated every second fits any shift.

@@ -51,6 +51,7 @@ public sealed record ClusterDiagnosis
                     .ThenBy(one => State?.IsOneSided(one) == true || one.IsOvertakenBy(Causes))
                     .ThenByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !one.MayBePlanned)
                     .ThenByDescending(one => State?.CostsQuorum(one) == true)
+                    .ThenByDescending(one => one.Affected.Count >= MassFailures.MinMembers)
                     .ThenByDescending(one => one.Period.LastSeen)
                     .ThenBy(one => one.Period.Status == IncidentStatus.Ongoing
                         && one.Kind is FaultKind.Shutdown or FaultKind.NodeReset),

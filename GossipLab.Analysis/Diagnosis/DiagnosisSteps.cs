@@ -102,7 +102,7 @@ internal static class DiagnosisSteps
         dated = NewAddresses.AfterCut(facts, RenamedAgents.WithAdvice(facts, dated));
         dated = KeyMismatches.WithIgnoredKey(facts, MovedMembers.AfterCut(facts, dated));
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
-        dated = LastingFaultAdvice.Complete(facts, dated, state);
+        dated = EmptyVoters.WithOrder(facts, LastingFaultAdvice.Complete(facts, dated, state), state);
         dated = PartitionSides.WithInnerCut(facts, StaleReplicas.WithRescue(facts, dated, state));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }

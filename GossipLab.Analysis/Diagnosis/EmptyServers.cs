@@ -82,47 +82,6 @@ internal static class EmptyServers
         state.Absent.Count == 0 && causes.Exists(cause => cause.Advice.Contains(Rescue, StringComparison.Ordinal))
             ? "But no election follows a restart without the state of Raft, so writes may fail." : null;
 
-    /// <summary>Warns of servers that have started empty, while others are missing and none leads.</summary>
-    /// <remarks>
-    /// It does not say who has the data. A leader sends it within a second, and its log can be missing. In two trials,
-    /// a guess from the other lines pointed away from the best copy. Without the empty ones, an election is safe.
-    /// </remarks>
-    public static IEnumerable<string> DescribeWaiting(LogFacts facts, EndState state)
-    {
-        // A server that the others do not reach finds no leader, also if they have one.
-        var present = facts.Servers.Except(state.Absent.Select(one => one.Member)).ToList();
-        var election = facts.Log.Elections.LastOf(found => found.IsElection && !IsOld(found));
-        var empty = present.FindAll(HasStartedEmpty);
-        if (facts.Log.IsFiltered || empty.Count == 0
-            || !state.Absent.Any(one => one.Kind != Absence.Replaced && facts.Servers.Contains(one.Member)))
-        {
-            yield break;
-        }
-
-        var hasRivals = facts.Servers.Count - empty.Count > 1 || !facts.AreAllServersKnown;
-        var risk = !hasRivals ? "Copy all data folders." : "At the address of a voter, it votes for any server, also "
-            + "for one that lacks writes. So if there is no leader, copy all data folders, and stop the empty servers "
-            + "before you start one that is down. Start them again once there is a leader.";
-        yield return "A server has started with an empty data folder, and no election follows in these logs. "
-            + $"{risk} If the servers that have data elect none, see the guide \"Watching a running cluster\" on a "
-            + "recovery. It tells how to find the server with the most data.";
-
-        bool HasStartedEmpty(int server) =>
-            facts.By(server).LastOf(found => found is { Kind: LogEventKind.Started, IsLateStart: false }) is { } start
-            && (election is null ? HasLostState(facts, start) : start.Number == 0 && start.At >= election.Value.At)
-            && !IsAdded(facts, start) && (IsLeaderMissed(start) || IsMajorityInDoubt(start));
-
-        // A server that joins hears of old elections too.
-        bool IsOld(LogEvent report) => report.Kind == LogEventKind.LeaderElected && state.Absent.Any(one =>
-            one.Since.At < report.At && facts.NameOf(one.Member) == LateElections.NameOfWinner(facts.Log, report));
-
-        bool IsLeaderMissed(LogEvent start) => facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeaderMissing
-            && present.Contains(found.Author) && found.At > start.At + Replacing && facts.End - found.At <= MaxPause);
-
-        bool IsMajorityInDoubt(LogEvent start) => facts.Restarts.Contains(start) && HasLostState(facts, start)
-            && 2 * (present.Count - 1) <= facts.Servers.Count;
-    }
-
     /// <summary>Warns of servers that last started as the only voter, and have not elected themselves.</summary>
     public static IEnumerable<string> DescribeBootstrapMode(LogFacts facts) =>
         from start in FindStartsAsOnlyVoter(facts)
@@ -148,12 +107,14 @@ internal static class EmptyServers
     /// <remarks>A voter refuses a candidate that lacks its entries, but this one has none.</remarks>
     public static IEnumerable<DataWarning> DescribeStaleLeader(LogFacts facts) => (
         from start in facts.Restarts.TakeLast(MaxStarts)
-        where HasLostState(facts, start) && facts.Servers.Count <= RaftServers.UsualMinimum
+        where HasLostState(facts, start)
         let won = FindWins(facts).FirstOf(one => one.At > start.At)
         let led = FindWins(facts).LastOf(one => one.At < start.At)
         where won is { } next && next.Author != start.Author && next.Author != led?.Author
             && !WasReplaced(facts, start, next.At)
-        let warning = DescribeStaleLeader(facts, start, won.GetValueOrDefault())
+        let warning = facts.Servers.Count <= RaftServers.UsualMinimum
+            ? DescribeStaleLeader(facts, start, won.GetValueOrDefault())
+            : DescribeDrop(facts, start, won.GetValueOrDefault())
         where warning is not null
         select warning).TakeLast(1);
 
@@ -197,7 +158,8 @@ internal static class EmptyServers
             && !facts.Servers.Except(missing).Any();
     }
 
-    private static bool IsAdded(LogFacts facts, LogEvent start) => facts.Log.Side.Of(LogEventKind.NonVoterAdded)
+    /// <summary>Returns whether a leader has added a server since its start.</summary>
+    public static bool IsAdded(LogFacts facts, LogEvent start) => facts.Log.Side.Of(LogEventKind.NonVoterAdded)
         .Any(found => found.Subject == start.Author && found.At >= start.At);
 
     // The others report the election of a server whose log is missing, or begins later.

@@ -69,11 +69,14 @@ internal sealed class IncidentSearch(LogFacts facts)
             .Where(outage => !causes.Exists(cause => Consistency.IsOfSameSilence(facts, outage, cause)))
             .Where(outage => !StaleVerdicts.IsOfCutOffSide(facts, causes, outage)).ToList();
         var ofAccusers = LoneAccusers.Find(facts, rest);
-        return rest.Except(ofAccusers.SelectMany(incident => incident.Outages))
+        rest = [.. rest.Except(ofAccusers.SelectMany(incident => incident.Outages))];
+        var ofMany = MassFailures.Find(facts, rest);
+        return rest.Except(ofMany.SelectMany(incident => incident.Outages))
             .GroupBy(outage => outage.Member).OrderByDescending(outages => outages.Any(outage => outage.IsOpen))
             .ThenBy(outages => (facts.End - outages.Last().End).Ticks / ProblemPeriod.Pause.Ticks)
             .SelectMany(outages => Divide([.. outages]))
-            .Take(MaxUnexplained).Select(outages => OwnLines.Amend(facts, Describe(outages))).Concat(ofAccusers);
+            .Take(MaxUnexplained).Select(outages => OwnLines.Amend(facts, Describe(outages))).Concat(ofAccusers)
+            .Concat(ofMany.TakeLast(MaxUnexplained));
     }
 
     /// <summary>Returns what the reader has to know about the causes.</summary>

@@ -17,6 +17,7 @@ internal sealed record Explanation(LikelyCause Cause, Func<LogEvent, bool> Expla
 /// </summary>
 internal sealed class LogFacts
 {
+    private const int MaxListed = 8;
     private const int MaxCited = 3;
     private const double MinSeconds = 0.05;
     private static readonly TimeSpan LongDuration = TimeSpan.FromMinutes(10);
@@ -224,12 +225,15 @@ internal sealed class LogFacts
         failures.Any(found => found.Line >= 0 && LogPhrase.NoRoute.IsIn(Log.Texts[found.Line]));
 
     /// <summary>Returns names as a list in a sentence, for example "n1, n2 and n3".</summary>
-    public string NamesOf(IReadOnlyList<int> members) => List([.. members.Select(NameOf)]);
+    /// <remarks>A long list is cut, so its servers come first.</remarks>
+    public string NamesOf(IReadOnlyList<int> members) => members.Count <= MaxListed
+        ? List([.. members.Select(NameOf)]) : List([.. members.OrderByDescending(AllServers.Contains).Select(NameOf)]);
 
     /// <summary>Returns texts as a list in a sentence; empty if there are none.</summary>
     public static string List(IReadOnlyList<string> all, string conjunction = "and")
     {
-        string[] names = all.Count <= 8 ? [.. all] : [.. all.Take(7), Count(all.Count - 7, "other")];
+        const int Named = MaxListed - 1;
+        string[] names = all.Count <= MaxListed ? [.. all] : [.. all.Take(Named), Count(all.Count - Named, "other")];
         return names.Length <= 1 ? string.Concat(names) : $"{string.Join(", ", names[..^1])} {conjunction} {names[^1]}";
     }
 

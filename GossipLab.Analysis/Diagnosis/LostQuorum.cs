@@ -177,7 +177,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // A leader removes a failed server within seconds.
     private static string DescribeUnseenRemoval(List<AbsentMember> gone) =>
         gone.Count > 1 && gone.Exists(one => one.Since.Basis == TimeBasis.Open)
-            ? " A server that a leader has removed before these logs begin is no voter, and its start does not restore "
+            ? " A server that a leader has removed before these logs begin is no voter, and its start need not restore "
                 + "the majority: begin with the one that ran last." : "";
 
     private static bool WasEverRemoved(LogFacts facts, int server) =>

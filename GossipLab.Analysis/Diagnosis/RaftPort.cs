@@ -251,7 +251,7 @@ internal static class RaftPort
         {
             yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {facts.TimeOf(found.At)}, "
                 + "and no election follows. Only a leader can give a vote to a new server, or to one that it has "
-                + "removed. So if there is none, this one does not restore the majority: bring back the other servers. "
+                + "removed. So if there is none, this one need not restore the majority: bring back the other servers. "
                 + "If all run and reach each other, but elect nobody for a minute, too few may have a vote and their "
                 + "data. Only a recovery with peers.json ends that, and it can lose writes.";
         }

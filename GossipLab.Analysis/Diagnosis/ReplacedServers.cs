@@ -28,13 +28,19 @@ internal static class ReplacedServers
         var newcomers = added.DistinctBy(found => found.Subject).Where(found => IsNew(facts, found))
             .UnionBy(FindLateFirstStarts(facts, servers), found => found.Subject).OrderBy(found => found.At).ToList();
         var leaves = servers.Select(server => FindFinalLeave(facts, server)).OfType<LogEvent>()
-            .Where(leave => !RenamedAgents.TakesNewVote(facts, leave.Subject));
+            .Where(leave => !RenamedAgents.TakesNewVote(facts, leave.Subject)).OrderBy(leave => leave.At).ToList();
         var replacements = new List<Replacement>();
-        foreach (var leave in newcomers.Count == 0 ? [] : leaves.OrderBy(found => found.At).ToList())
+        foreach (var leave in newcomers.Count == 0 ? [] : leaves)
         {
             // Without a leader, the removal waits for the next one. A successor at the same address brings it forward.
             var removal = removed.FirstOf(found => found.At >= leave.At - 2 * Moment);
             var newcomer = newcomers.FirstOf(found => CanReplace(facts, found, leave));
+
+            // A tail can lack the successor of an earlier server.
+            if (leaves.Count(later => later.At > leave.At + Moment && later.At < newcomer?.At) >= newcomers.Count)
+            {
+                continue;
+            }
 
             // While several servers are replaced, the number is even in between.
             if (newcomer is { } successor && changes.FirstOf(found => found.At >= successor.At

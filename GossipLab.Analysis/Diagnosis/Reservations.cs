@@ -24,7 +24,12 @@ internal static class Reservations
 
         var conflict = cause.Problems.LastOf(found => found.Kind == LogEventKind.SameId && found.Author != member
             && facts.OutagesOf(found.Author).Any(outage => outage.IsOpen && outage.From <= until));
-        if (conflict is not { } last || facts.Next(member, LogEventKind.Started, last.At + Moment) is not null)
+        if (conflict is not { } last)
+        {
+            return WithAdmittedClone(facts, cause, member);
+        }
+
+        if (facts.Next(member, LogEventKind.Started, last.At + Moment) is not null)
         {
             return cause;
         }
@@ -35,6 +40,26 @@ internal static class Reservations
                 + "shows a new id.",
             Period = cause.Period with { Until = null, LastSeen = last.At },
         };
+    }
+
+    // The servers can admit a clone in spite of its id. An id changes only with a restart.
+    private static LikelyCause WithAdmittedClone(LogFacts facts, LikelyCause cause, int member)
+    {
+        var conflicts = cause.Problems
+            .Where(found => found is { Kind: LogEventKind.SameId, Number: not SharedIds.ListedTwice }).ToList();
+        var holders = conflicts.SelectMany(found => new[] { found.Author, found.Subject }).Distinct().ToList();
+        var isKept = holders.Count > 1 && facts.Log.Members[member].HasLog && holders.TrueForAll(RunsOn);
+        return !isKept ? cause : cause with
+        {
+            Title = $"{cause.Title} It has joined since, but no known line shows a new id. The two can replace each "
+                + "other in the catalog, and servers in Raft.",
+            Period = cause.Period with { Until = null, LastSeen = conflicts[^1].At },
+        };
+
+        bool RunsOn(int holder) => !(facts.Log.Members[holder].Last < conflicts[0].At)
+            && !facts.About(holder, conflicts[0].At, facts.End).Any(found => found.Kind == LogEventKind.Left)
+            && !facts.By(holder, conflicts[0].At + Moment, facts.End).Any(OwnLines.IsStartOrStop)
+            && !facts.OutagesOf(holder).Any(outage => outage is { IsFailed: true, IsOpen: true });
     }
 
     /// <summary>Says of a broken replication that it has ended without a repair, if its replica took over.</summary>

@@ -59,7 +59,8 @@ internal static class ReservedNames
     }
 
     private static string AdviseNamesake(string log) =>
-        $"Give the agent of the log {log} a name of its own, and start it again.";
+        $"Give the agent of the log {log} a name of its own, and start it again. If its data folder is a copy of "
+        + "that of the other, move it aside first: with the same node id, it can take the place of the original.";
 
     // An agent tells it best itself. A server that starts repeats old refusals, as it applies the log of Raft.
     private static IEnumerable<LogEvent> FindRefusals(LogFacts facts)

@@ -67,7 +67,7 @@ internal static class StateRemarks
     [
         .. Rescues(IgnoredFiles.Describe(facts)),
         .. Warnings(EmptyServers.DescribeBootstrapMode(facts)),
-        .. Rescues(EmptyServers.DescribeWaiting(facts, state)),
+        .. Rescues(EmptyVoters.Describe(facts, state)),
         .. Rescues(NewerSnapshots.Describe(facts, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),

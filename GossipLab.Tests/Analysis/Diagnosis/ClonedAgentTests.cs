@@ -2,7 +2,7 @@ using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
-/// <summary>Agents that join while n5 has the node id of n4. Recorded with Consul 1.7.3.</summary>
+/// <summary>Agents that join while two have one node id. Recorded with Consul 1.7.3.</summary>
 public sealed class ClonedAgentTests
 {
     [Fact]
@@ -19,4 +19,9 @@ public sealed class ClonedAgentTests
     public void A_clone_is_not_said_to_have_the_id_of_other_clones() => Assert.StartsWith(
         "n6 is rejected by n2: it has the node id of n2.",
         Of("consul-cloned-server-beside-a-cloned-client").OngoingFirst[0].Title);
+
+    // n6 has the id of the server n1, and has taken its place in Raft.
+    [Fact]
+    public void The_join_of_a_clone_that_has_not_restarted_does_not_end_the_conflict() => Assert.Null(
+        Assert.Single(Of("consul-cloned-server-is-admitted").Causes).Period.Until);
 }

@@ -70,7 +70,7 @@ public sealed class ConsistentAnswerTests
     [Fact]
     public void What_remains_to_be_repaired_gets_advice_for_now() => Assert.Collection(
         Of("redis-wrong-password-then-shutdown-of-the-primary").Incidents,
-        password => Assert.StartsWith("Set masterauth", password.Advice),
+        password => Assert.StartsWith("Before n5 becomes a replica again: Set masterauth", password.Advice),
         shutdown => Assert.Contains("Unless it is meant to be gone, copy its files and start it.", shutdown.Advice));
 
     // n3 is recovered with peers.json, and its log is missing. n1 and n2 are wiped, and join it.

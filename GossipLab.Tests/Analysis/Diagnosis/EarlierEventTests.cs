@@ -131,7 +131,8 @@ public sealed class EarlierEventTests
         Assert.StartsWith("The servers have lost their quorum", diagnosis.State?.Headline);
         Assert.All(
             diagnosis.Incidents.Where(one => one.Kind == FaultKind.StoppedProcess),
-            one => Assert.StartsWith("Start each server that is down, with its data", one.Advice));
+            one => Assert.StartsWith(
+                "Copy the data folders first.\nStart each server that is down, with its data", one.Advice));
     }
 
     // All are killed at 09:33:31. n2 starts at 09:34:06, and first finds no leader 6 s later. n3 starts at 09:34:41.

@@ -55,7 +55,7 @@ public sealed class ExcerptClueTests
     // n3 is shut down and removed. Then the leader n2 is killed.
     [Fact]
     public void The_removal_of_a_server_counts_also_without_the_log_of_the_leader() => Assert.Contains(
-        "its start alone does not restore the majority",
+        "A leader has removed it from the voters, so it lacks the later writes",
         Of("consul-shutdown-then-the-leader-without-a-log-ends").Incidents[0].Advice);
 
     // Only n1 misses n5, which has no fault.

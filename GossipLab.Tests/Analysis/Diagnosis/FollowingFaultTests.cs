@@ -395,7 +395,8 @@ public sealed class FollowingFaultTests
     [InlineData("consul-wiped-servers-wait-for-the-third")]
     public void Empty_servers_beside_a_lost_quorum_get_the_advice_to_copy_the_data(string recording) => Assert.Contains(
         Of(recording).Cautions,
-        caution => caution.Contains("do not restore a majority. Copy all data folders.", StringComparison.Ordinal));
+        caution => caution.StartsWith("A server has started with an empty", StringComparison.Ordinal)
+            && caution.Contains("copy all data folders", StringComparison.OrdinalIgnoreCase));
 
     // The machines of n2 and n3 are gone. The tails have their removal, but not their failure in the LAN pool.
     [Fact]

@@ -31,8 +31,42 @@ public sealed class LatestCopyTests
     {
         var diagnosis = Of(recording);
 
-        Assert.Contains("stop the empty servers before you start one", Assert.Single(diagnosis.Rescues));
+        Assert.Contains("keep the empty servers stopped", Assert.Single(diagnosis.Rescues));
         Assert.Contains("\"Data rescue\"", diagnosis.OngoingFirst[0].Steps[0]);
+        Assert.StartsWith("While there is no leader, keep ", diagnosis.OngoingFirst[0].Steps[1]);
+    }
+
+    // n4 and n5 were stopped as advised. The start of all five at once left 50 of 100 keys.
+    [Fact]
+    public void Empty_servers_that_were_stopped_are_not_started_with_the_others()
+    {
+        var diagnosis = Of("consul-two-empty-servers-of-five-are-stopped");
+        var shutdown = Assert.Single(diagnosis.Causes, cause =>
+            cause.Period.Until is null && cause.Title.StartsWith("n4 and n5 were shut down", StringComparison.Ordinal));
+
+        Assert.StartsWith("n4 and n5 last started with an empty data folder", Assert.Single(diagnosis.Rescues));
+        Assert.StartsWith("While there is no leader, keep n4 and n5 stopped", shutdown.Steps[^1]);
+    }
+
+    // n6 started empty, but has been a voter with all keys for 40 s. The log of its leader is missing.
+    [Fact]
+    public void A_new_server_that_has_registered_is_not_taken_for_empty() =>
+        Assert.Empty(Of("consul-new-server-has-had-a-leader").Rescues);
+
+    [Fact]
+    public void The_vote_of_an_empty_server_gets_a_warning_among_five_servers_too() => Assert.Contains(
+        "n1 had entries that it lacked", Assert.Single(Of("consul-empty-servers-of-five-elect").DataWarnings));
+
+    // Keys had expired or were deleted, so the copy with more keys was the older one.
+    [Theory]
+    [InlineData("redis-killed-primary-has-the-newer-snapshot")]
+    [InlineData("redis-two-primaries-are-shut-down-without-a-save")]
+    public void Copies_of_a_shard_are_compared_by_their_offsets_before_any_failover(string recording)
+    {
+        var steps = Of(recording).OngoingFirst[0].Steps;
+
+        Assert.Contains("The newer copy has the higher offset", steps[1]);
+        Assert.DoesNotContain(steps.Take(2), step => step.Contains("CLUSTER FAILOVER", StringComparison.Ordinal));
     }
 
     // The two entries that n1 drops have 50 keys.

@@ -39,7 +39,7 @@ public sealed class QuietOutageTests
     // s2 was killed and removed before the rotation, and s4 is frozen after it.
     [Fact]
     public void A_server_that_failed_before_the_logs_begin_may_be_no_voter() => Assert.Contains(
-        "its start does not restore the majority", Of("consul-rotated-after-removal-of-server").State?.Text);
+        "its start need not restore the majority", Of("consul-rotated-after-removal-of-server").State?.Text);
 
     [Fact]
     public void A_primary_has_not_woken_up_while_its_former_address_refuses_its_replica()

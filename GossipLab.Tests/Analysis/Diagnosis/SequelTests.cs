@@ -52,7 +52,7 @@ public sealed class SequelTests
 
     [Fact]
     public void The_start_of_a_dead_server_without_a_vote_is_not_offered_as_the_repair() => Assert.StartsWith(
-        "A leader has removed it from the voters",
+        "Copy the data folders first.\nA leader has removed it from the voters",
         Of("consul-removed-server-is-dead-beside-a-cut").Causes.Single(one => one.Title.StartsWith("n2")).Advice);
 
     [Fact]
