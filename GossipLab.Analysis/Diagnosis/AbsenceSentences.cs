@@ -195,22 +195,28 @@ internal static class AbsenceSentences
                 ("is shutting down", "are shutting down"),
             _ => ("has left or was shut down", "have left or were shut down"),
         };
+        return WithTimes(facts, same, isOne ? one : several);
+
+        bool WritesOn(int member) => facts.Log.Members[member].HasLog && !EndState.HasFallenSilent(facts, member);
+    }
+
+    private static string WithTimes(LogFacts facts, List<AbsentMember> same, string state)
+    {
+        var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
         var times = same.ConvertAll(absent => DescribeStart(facts, absent));
         if (times.Distinct().Count() == 1)
         {
-            return $"{names} {(isOne ? one : several)} ({times[0]})";
+            return $"{names} {state} ({times[0]})";
         }
 
         if (same.Count > MaxDated)
         {
             var first = same.Select(absent => absent.Since).MinBy(since => since.At);
-            return $"{names} {several} (the first {first.Write(facts.Log.Times)})";
+            return $"{names} {state} (the first {first.Write(facts.Log.Times)})";
         }
 
         var dated = same.Zip(times, (absent, time) => $"{facts.NameOf(absent.Member)} ({time})");
-        return $"{LogFacts.List([.. dated])} {several}";
-
-        bool WritesOn(int member) => facts.Log.Members[member].HasLog && !EndState.HasFallenSilent(facts, member);
+        return $"{LogFacts.List([.. dated])} {state}";
     }
 
     // Redis writes no line for CLUSTER MEET.

@@ -181,9 +181,9 @@ public sealed class FollowingFaultTests
     {
         var steps = Of("valkey-two-primaries-are-killed-after-a-snapshot").Causes[0].Steps;
 
-        Assert.StartsWith("Do not start n1 and n2 yet", steps[2]);
-        Assert.Contains("on n4 and n5, run CLUSTER FAILOVER TAKEOVER there", steps[2]);
-        Assert.StartsWith("Then start n1 and n2 again", steps[3]);
+        Assert.StartsWith("Do not start n1 and n2 yet", steps[3]);
+        Assert.Contains("on n4 and n5, run CLUSTER FAILOVER TAKEOVER there", steps[3]);
+        Assert.StartsWith("Then start n1 and n2 again", steps[4]);
     }
 
     // The start of n1, whose log is missing, emptied its replica.
@@ -395,7 +395,7 @@ public sealed class FollowingFaultTests
     [InlineData("consul-wiped-servers-wait-for-the-third")]
     public void Empty_servers_beside_a_lost_quorum_get_the_advice_to_copy_the_data(string recording) => Assert.Contains(
         Of(recording).Cautions,
-        caution => caution.StartsWith("A server has started with an empty", StringComparison.Ordinal)
+        caution => caution.Contains(" last started with an empty data folder", StringComparison.Ordinal)
             && caution.Contains("copy all data folders", StringComparison.OrdinalIgnoreCase));
 
     // The machines of n2 and n3 are gone. The tails have their removal, but not their failure in the LAN pool.

@@ -47,8 +47,14 @@ public sealed class OverlappingStartTests
 
     // n6 has replaced n1, and has all 52 keys. The logs lack that of the leader, which gave it its vote.
     [Fact]
-    public void The_advice_on_a_recovery_names_no_server_as_empty_or_as_the_one_with_the_data() => Assert.DoesNotMatch(
-        @"\bn\d", Assert.Single(Of("consul-new-voter-is-the-last-with-the-data").Cautions));
+    public void The_advice_on_a_recovery_names_no_server_as_empty_or_as_the_one_with_the_data()
+    {
+        var diagnosis = Of("consul-new-voter-is-the-last-with-the-data");
+        var recovery = Assert.Single(diagnosis.OngoingFirst[0].Steps, step => step.Contains("on a recovery"));
+
+        Assert.Empty(diagnosis.Cautions);
+        Assert.DoesNotMatch(@"\bn\d", recovery);
+    }
 
     // n1 is recovered with peers.json. It is elected five times, and n6 deposes it each time.
     [Fact]

@@ -18,7 +18,7 @@ public sealed class UnsavedDataTests
         var steps = Of("redis-two-primaries-are-shut-down-without-a-save").OngoingFirst[0].Steps;
 
         Assert.Single(steps, step => step.Contains("CLUSTER FAILOVER TAKEOVER", StringComparison.Ordinal));
-        Assert.StartsWith("Then start n1 and n2 again.", steps[3]);
+        Assert.StartsWith("Then start n1 and n2 again.", steps[4]);
     }
 
     // n4 has 1,143 keys in memory, and 761 on its full disk.
