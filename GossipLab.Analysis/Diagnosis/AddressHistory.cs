@@ -49,17 +49,26 @@ internal sealed class AddressHistory
         _byNode[node].LastOrDefault(one => one.From <= at) is { } last
         && !(_facts.Next(node, LogEventKind.Started, last.From)?.At <= at) ? last : null;
 
-    // The line has only the host, so no other node may be known there.
+    // The line has only the host. Unless the start of the process has the port, no other node may be known there.
     private IEnumerable<Assignment> FindOwnHosts()
     {
         var lines = _facts.Log.OwnHosts;
-        var writers = lines.ToLookup(line => line.Address, line => line.Author);
+        var ports = _facts.Log.Side.Of(LogEventKind.OwnPort).ToLookup(line => line.Author);
+        var writers = lines.ToLookup(line => line.Address);
         var addresses = _facts.Log.Addresses.Where(one => one != LogAddress.Host(one)).ToLookup(LogAddress.Host);
-        return
-            from line in lines
-            let host = _facts.AddressOf(line)
-            let isOwn = writers[line.Address].All(writer => writer == line.Author) && !LogAddress.IsLocal(host)
-            select new Assignment(line.Author, isOwn && addresses[host].ToList() is [var only] ? only : null, line.At);
+        return lines.Select(line => new Assignment(line.Author, FindOnly(line) ?? FindByPort(line), line.At));
+
+        string? FindOnly(LogEvent line) => !LogAddress.IsLocal(_facts.AddressOf(line))
+            && writers[line.Address].All(other => other.Author == line.Author)
+            && addresses[_facts.AddressOf(line)].ToList() is [var only] ? only : null;
+
+        // Behind a translation of addresses, the nodes of one host can all have the same port.
+        string? FindByPort(LogEvent line) => PortOf(line) is { } port && writers[line.Address]
+            .All(other => other.Author == line.Author || (PortOf(other) is { } own && own != port))
+            ? addresses[_facts.AddressOf(line)].FirstOrDefault(address => LogAddress.Port(address) == port) : null;
+
+        string? PortOf(LogEvent line) =>
+            ports[line.Author].LastOf(start => start.At <= line.At) is { } last ? _facts.AddressOf(last) : null;
     }
 
     // A node can announce an address that it does not have, so the same process must have been reached there.

@@ -347,8 +347,9 @@ internal static class DataLosses
         if (!isOverwritten && turns.TrueForAll(won => LastCopies.HasStartedEmpty(facts, won.Author)))
         {
             return new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart "
-                + "without keys, and had not copied the primary since. So only the old primary can have the keys of "
-                + $"that shard, and it drops them when it returns.{rescue} Restore the shard from those files.")
+                + "without keys, and had not copied the primary since. So only the old primary, or a further replica "
+                + "that is away, can have the keys of that shard. Each drops them when it returns: copy the files of "
+                + $"such a replica too.{rescue} Restore the shard from those files.")
             {
                 Extent = LossExtent.PerhapsAll,
                 HasRescue = true,

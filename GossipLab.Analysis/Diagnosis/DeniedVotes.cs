@@ -7,6 +7,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class DeniedVotes
 {
+    /// <summary>The number of a denial whose author does not know the primary of the replica.</summary>
+    public const byte PrimaryUnknown = 1;
+
     private const string OfEpoch = "it has a higher config epoch for those slots. CLUSTER FAILOVER FORCE is denied in "
         + "the same way. Look up the slots in CLUSTER NODES there. If another node has them, promote nobody. If the "
         + "primary of that replica has them, as after a swap of addresses, start it, or run CLUSTER FAILOVER TAKEOVER "
@@ -23,11 +26,10 @@ internal static class DeniedVotes
 
     /// <summary>Returns a warning if such a denial is the last word on an election; otherwise nothing.</summary>
     public static IEnumerable<string> DescribeDenial(LogFacts facts) =>
-        from denial in facts.Log.Side.Of(LogEventKind.VoteDeniedForEpoch)
-            .Concat(facts.Log.Side.Of(LogEventKind.VoteDeniedForPrimary)).OrderBy(found => found.At).TakeLast(1)
+        from denial in facts.Log.Side.Of(LogEventKind.VoteDenied).TakeLast(1)
         where !facts.Within(denial.At, facts.End).Any(EndsElection)
         select $"{facts.AuthorOf(denial)} denied a replica its vote at {facts.TimeOf(denial.At)}, because "
-            + (denial.Kind == LogEventKind.VoteDeniedForEpoch ? OfEpoch : OfPrimary);
+            + (denial.Number == PrimaryUnknown ? OfPrimary : OfEpoch);
 
     /// <summary>Adds to the advice for a lasting fault that the forced failover in it can be denied.</summary>
     public static LikelyCause WithAdvice(LogFacts facts, LikelyCause incident) => incident.Period.Until is null

@@ -21,8 +21,8 @@ internal static class IdleReplicas
 
             var reason = ExplainIdleness(facts, member);
             var advice = LastCopies.HasStartedEmpty(facts, member)
-                ? "Bring the primary back with its data. Only if that is lost, run CLUSTER FAILOVER FORCE on the "
-                    + "replica, which may be empty."
+                ? "Bring the primary back with its data, or else let a further replica take over, also one that is "
+                    + "stopped. Only if all are lost, run CLUSTER FAILOVER FORCE on this one, which may be empty."
                 : AdviceSteps.AsSentences(facts.Log.Program.Advice.GetValueOrDefault(FaultKind.FailoverBlocked, ""));
             yield return $"The replica {facts.NameOf(member)} runs and cannot reach its primary, but has not taken "
                 + $"over. {reason} {(told.Add(advice) ? advice : "The same steps apply.")}";

@@ -26,10 +26,19 @@ internal static class LateLeaves
             found => found is { Kind: LogEventKind.Joined, IsSecondPool: false });
         var signs = new EventIndex(log, found => found.Subject,
             found => found.Kind is LogEventKind.Suspicion or LogEventKind.Stopped && !found.IsSecondPool);
-        var events = log.Events.Where(found => !IsOfLeave(found))
+        var events = log.Events.Where(found => !IsOfLeave(found) && !IsOfMissedIntent(found))
             .Select(found => IsOfFailure(found) ? found with { Kind = LogEventKind.Failed } : found)
             .Select(found => IsOfRemoval(found) ? found with { IsForced = true } : found);
         return log with { Events = events.ToArray() };
+
+        // In a large cluster, a member can hear of the end before the intent. The log of the leaver tells that itself.
+        bool IsOfMissedIntent(LogEvent found) => IsListedAsFailed(found) && !log.Members[found.Subject].HasLog
+            && failures.Of(found.Subject, found.At - Near, found.At)
+                .LastOf(one => one.Author == found.Author && one.Kind == LogEventKind.Failed) is { } failure
+            && leaves.Of(found.Subject, failure.At - Spreading, failure.At + Spreading).Count()
+                > failures.Of(found.Subject, failure.At - Near, failure.At + Spreading).Count()
+            && !signs.Of(found.Subject, failure.At - Near, failure.At).Any()
+            && !joins.Of(found.Subject, failure.At, found.At).Any();
 
         // A member that has just started does not know of the failure, and takes the removal for a plain leave.
         bool IsOfRemoval(LogEvent found) => IsLeave(found) && found.Author != found.Subject

@@ -477,11 +477,11 @@ public enum LogEventKind
     /// <summary>The author cannot read a snapshot, because another program or a later version wrote it.</summary>
     SnapshotFormatUnknown,
 
-    /// <summary>The author denies a replica its vote, because it has a higher config epoch for the slots.</summary>
-    VoteDeniedForEpoch,
+    /// <summary>The author denies a replica its vote, for a config epoch or for an unknown primary.</summary>
+    VoteDenied,
 
-    /// <summary>The author denies a replica its vote, because it does not know the primary of that replica.</summary>
-    VoteDeniedForPrimary,
+    /// <summary>The author has started in cluster mode. The address is its client port alone.</summary>
+    OwnPort,
 
     /// <summary>The author cannot form a new cluster, because it is a member of one already.</summary>
     BootstrapFailed,

@@ -33,6 +33,8 @@ internal static class LoneAccusers
     [
         .. facts.About(member).Where(found => !found.IsSecondPool && found.Author != member)
             .TakeWhile(found => !found.IsFailure).Where(found => found.Kind == LogEventKind.Joined)
+            .Where(found => !facts.By(found.Author, found.At - Meeting, found.At)
+                .Any(own => own.Kind == LogEventKind.Started)) // A process that starts lists all members.
             .DistinctBy(found => found.Author),
     ];
 

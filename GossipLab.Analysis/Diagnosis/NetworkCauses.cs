@@ -31,6 +31,7 @@ internal static class NetworkCauses
 
         return LogFacts.Split(OfFirstMember(facts, all), ProbesOfPause * facts.ProbeInterval)
             .Select(answers => WithoutEarlierFault(facts, answers))
+            .SelectMany(answers => new[] { answers, AfterSuspicions(facts, answers) })
             .Where(answers => answers.Count >= MinCount && IsLasting(facts, answers)).Take(MaxPeriods)
             .Select(answers => BlockedIn(facts, answers)).FirstOrDefault(found => found is not null);
     }
@@ -42,6 +43,16 @@ internal static class NetworkCauses
         var first = runs.FindIndex(run => run.Count >= 2 * MinCount && IsLasting(facts, run));
         return first > 0 && runs.Take(first).All(run => !IsLasting(facts, run))
             ? [.. runs.Skip(first).SelectMany(run => run)] : answers;
+    }
+
+    // A block can follow a fault with suspicions within seconds. Loss at random would go on to cause some.
+    private static List<LogEvent> AfterSuspicions(LogFacts facts, List<LogEvent> answers)
+    {
+        var margin = ProbesOfMargin * facts.ProbeInterval;
+        var last = facts.Within(answers[0].At, answers[^1].At + margin)
+            .LastOf(found => found.Kind is LogEventKind.Suspicion or LogEventKind.Refutation);
+        var rest = answers.FindAll(found => found.At > last?.At + margin);
+        return BlockedZones.Find(rest).Length > 0 ? rest : [];
     }
 
     // When a cut is repaired, TCP repeats the pings that were under way, and UDP does not. Each member has one such
@@ -99,6 +110,7 @@ internal static class NetworkCauses
             Advice = isRestart ? $"{Conntrack.TrimStart()} {OpenUdp}" : OpenUdp + Conntrack,
             Rivals = pings == 0 ? [FaultKind.PacketLoss] : [], // With loss, other members would answer some pings.
             IsStated = isRestart,
+            HasNoReplay = members.Length > 2,
             For =
             [
                 facts.Cite($"{LogFacts.Count(answers.Count, "time")} a member answered over TCP, but not over UDP.",
@@ -119,6 +131,8 @@ internal static class NetworkCauses
             [var only] when only == facts.OnlyAuthor =>
                 $"UDP {@is} blocked at {facts.NamesOf(members)}, or between all members, while TCP {@is} open.",
             [_] => $"UDP between {facts.NamesOf(members)} and the others {@is} blocked, while TCP {@is} open.",
+            [_, _, _, ..] => $"UDP {@is} blocked between the others and at least {members.Length} members, "
+                + $"while TCP {@is} open: {facts.NamesOf(members)}.",
             _ when facts.OnlyAuthor >= 0 => $"{facts.NameOf(answers[0].Subject)} {replies} over TCP only: UDP "
                 + $"between it and the author of this log {@is} blocked.",
             [_, _] when !facts.Log.Members.Any(IsThirdWitness) =>
@@ -209,6 +223,11 @@ internal static class NetworkCauses
                     .Any(found => found.Kind == LogEventKind.Refutation))))
         {
             return null;
+        }
+
+        if (ends.Length == 0 && BlockedZones.Find(answers) is [_, ..] zone)
+        {
+            return zone;
         }
 
         // A block makes every probe fail. Loss at random makes only some fail.

@@ -348,7 +348,8 @@ internal static class Onsets
             .DistinctBy(found => found.Subject).ToList();
         if (cut.Majority == PartitionSide.Named
             || verdicts.LastOf(found => cut.Members.Contains(found.Subject)) is not { } last
-            || last.At - verdicts[0].At < MaxSpreadOfVerdicts)
+            || last.At - verdicts[0].At < MaxSpreadOfVerdicts
+            || LogFacts.Split(verdicts, Noticing) is [{ Count: > 2 * MassFailures.MinMembers }]) // Many take longer.
         {
             return null;
         }

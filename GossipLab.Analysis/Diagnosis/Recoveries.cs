@@ -23,7 +23,7 @@ internal static class Recoveries
     public static ClusterLog WithoutLateVerdicts(ClusterLog log)
     {
         var outages = LogOutage.Find(log).TakeLast(MaxOutages).ToList();
-        var late = outages.Where(IsLate).Select(outage => outage.First)
+        var late = outages.Where(IsLate).Select(outage => outage.First).Concat(QueuedVerdicts.Find(log, outages))
             .Concat(outages.SelectMany(outage => FindVerdictsOfMinority(log, outage, outages))).ToHashSet();
         return late.Count == 0 ? log : log with { Events = log.Events.Select(Weaken).ToArray() };
 

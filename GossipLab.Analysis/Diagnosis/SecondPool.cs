@@ -182,6 +182,8 @@ internal static class SecondPool
         problems.RemoveAll(found => IsUnmetInFirst(facts, found));
         problems.RemoveAll(found => IsOfOldName(facts, found));
         problems.RemoveAll(found => StallsInBoth(facts, found));
+        problems.RemoveAll(found => HasTroubleInFirst(facts, found.Author, found.At)
+            || HasTroubleInFirst(facts, found.Subject, found.At));
 
         // Both pools miss a server that has ended, but a tail can lack the lines of the first.
         var ended = facts.Servers.FindAll(server => facts.Log.Members[server].HasLog
@@ -219,6 +221,14 @@ internal static class SecondPool
     private static bool MissesInFirst(LogFacts facts, int server, List<LogEvent> problems) =>
         problems.FirstOf(found => found.Concerns(server)) is { } first
         && MissesSeveral(facts, first with { Author = server });
+
+    // With loss at random, a server both misses members and is missed, and nobody fails.
+    private static bool HasTroubleInFirst(LogFacts facts, int server, TimeSpan at)
+    {
+        var own = facts.By(server, at - After / 2, at + After / 2).Where(found => !found.IsSecondPool).ToList();
+        return own.Exists(found => found.Kind == LogEventKind.Refutation) && !own.Exists(found => found.IsFailure)
+            && own.Exists(found => found.Kind == LogEventKind.Suspicion);
+    }
 
     // The connection was made, so the port is open.
     private static bool StallsInBoth(LogFacts facts, LogEvent problem) =>

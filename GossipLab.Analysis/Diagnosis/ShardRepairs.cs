@@ -16,8 +16,10 @@ internal static class ShardRepairs
     /// <summary>How to tell which copy of a shard is the newer one.</summary>
     /// <remarks>This held in 10 of 10 runs. Keys expire or are deleted, so their number misled in 3 of 3.</remarks>
     public const string Offsets = "The newer copy has the higher offset, even if it has fewer keys: redis-check-rdb "
-        + "shows the repl-offset of a snapshot, and INFO replication the master_repl_offset of a node.";
+        + "shows the repl-offset of a snapshot, and INFO replication the master_repl_offset of a node. Of several "
+        + "replicas, also stopped ones, only that with the highest offset may take over.";
 
+    private const int MaxShards = 8;
     private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
 
     private const string Compare =
@@ -155,11 +157,13 @@ internal static class ShardRepairs
     }
 
     // A replica that had 969 keys was left with the 301 of the snapshot of its primary (Valkey 9.1.0).
+    // Of several replicas, no line tells which has the most.
     private static Dictionary<int, int> FindReplicasAhead(LogFacts facts, int[] primaries, EndState state) => (
         from primary in primaries
         where HasOnlySnapshot(facts, primary)
+        where facts.Authors.Count(one => ShardMembers.FindPrimaryAtEnd(facts, one) == primary) == 1
         from replica in facts.Authors.Except(state.Absent.Select(one => one.Member))
-            .Where(one => HasFollowedToEnd(facts, one, primary)).Take(1)
+            .Where(one => HasFollowedToEnd(facts, one, primary))
         select (primary, replica)).ToDictionary();
 
     private static string AdvisePromotion(LogFacts facts, Dictionary<int, int> replicaByPrimary, string command)
@@ -210,7 +214,9 @@ internal static class ShardRepairs
             let replicas = facts.Authors.Where(one => ShardMembers.FindPrimaryAtEnd(facts, one) == primary).ToList()
             where replicas.Count > 0
             select $"{facts.NamesOf(replicas)} followed {facts.NameOf(primary)}").ToList();
-        return shards.Count == 0 ? "" : $" In their last lines, {LogFacts.List(shards)}.";
+        var hasLists = shards.Exists(shard => shard.Contains(" and ", StringComparison.Ordinal));
+        var all = hasLists && shards.Count <= MaxShards ? string.Join("; ", shards) : LogFacts.List(shards);
+        return shards.Count == 0 ? "" : $" In their last lines, {all}.";
     }
 
     // The cluster has served with these members flagged, so their start does not end another outage.

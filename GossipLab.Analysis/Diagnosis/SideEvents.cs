@@ -31,8 +31,8 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.HandedOver, LogEventKind.Pruned, LogEventKind.ReplicasAwaited, LogEventKind.SlotClaimed,
         LogEventKind.BindFailed, LogEventKind.NameLost, LogEventKind.PrimaryProtected, LogEventKind.KeyIgnored,
         LogEventKind.SlotEmptied, LogEventKind.SlotExported, LogEventKind.SnapshotFormatUnknown,
-        LogEventKind.VoteDeniedForEpoch, LogEventKind.RaftProhibited, LogEventKind.BootstrapFailed,
-        LogEventKind.SlotsDiffer, LogEventKind.AgentDenied, LogEventKind.CopyFailed, LogEventKind.VoteDeniedForPrimary,
+        LogEventKind.VoteDenied, LogEventKind.RaftProhibited, LogEventKind.BootstrapFailed,
+        LogEventKind.SlotsDiffer, LogEventKind.AgentDenied, LogEventKind.CopyFailed, LogEventKind.OwnPort,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

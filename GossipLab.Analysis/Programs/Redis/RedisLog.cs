@@ -147,9 +147,12 @@ internal static class RedisLog
             OfId("FAIL message received from", LogEventKind.Failed) with { IsOnce = true },
             OfId("Clear FAIL state for node", LogEventKind.Joined) with { IsOnce = true },
             OfId("Failover auth granted to", LogEventKind.Mentioned),
-            OfAuthor(") > reqEpoch (", LogEventKind.VoteDeniedForEpoch),
-            OfAuthor(") > reqConfigEpoch (", LogEventKind.VoteDeniedForEpoch),
-            .. Primary.Select(word => OfAuthor($"I don't know its {word}", LogEventKind.VoteDeniedForPrimary)),
+            OfAuthor(") > reqEpoch (", LogEventKind.VoteDenied),
+            OfAuthor(") > reqConfigEpoch (", LogEventKind.VoteDenied),
+            .. Primary.Select(word => OfAuthor($"I don't know its {word}", LogEventKind.VoteDenied) with
+            {
+                Read = (message, _, _) => message with { Number = DeniedVotes.PrimaryUnknown },
+            }),
             OfId("myself as a replica of", LogEventKind.Mentioned),
             new(" is now a replica of node ", LogEventKind.RoleLearned)
             {
@@ -234,6 +237,7 @@ internal static class RedisLog
             OfAuthor("Done loading RDB, keys loaded: 0,", LogEventKind.LoadedNothing),
             OfAuthor("Done loading RDB, keys loaded: ", LogEventKind.LoadedKeys),
             OfAuthor("Running mode=standalone", LogEventKind.Standalone),
+            OfAuthor("Running mode=cluster, port=", LogEventKind.OwnPort) with { Read = ReadPort },
             OfAuthor("DB loaded from disk", LogEventKind.SnapshotLoaded),
             OfAuthor("short read while loading the AOF file", LogEventKind.AppendFileTruncated),
             OfAuthor("DB loaded from append only file", LogEventKind.AppendFileLoaded),
@@ -312,6 +316,9 @@ internal static class RedisLog
 
         return null;
     }
+
+    private static LogMessage ReadPort(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Address = after.IndexOfAnyExceptInRange('0', '9') is >= 0 and var end ? after[..end] : after };
 
     // A child that saves the data writes the same report.
     private static LogMessage ReadCrash(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

@@ -72,7 +72,8 @@ public sealed class AftermathTests
     [Fact]
     public void Without_a_majority_of_the_primaries_the_advice_tells_how_to_serve_again() => Assert.Matches(
         "^Without a majority of the primaries, no replica takes over.* copy the data files .*\n"
-        + ".* compare its snapshot .*\nBefore any takeover.*\nDo not start .* TAKEOVER there.*\nThen start n1 and n2 again",
+        + ".* compare its snapshot .*\n"
+        + "Before any takeover.*\nDo not start .* TAKEOVER there.*\nThen start n1 and n2 again",
         Assert.Single(Of("valkey-two-primaries-killed-with-keys").Causes).Advice);
 
     [Fact]

@@ -1,13 +1,14 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
 /// <summary>
-/// Consul 1.7.3 with three zones, each with one server and 19 clients. The zone of n3 is cut off, then ten clients are
-/// killed and return, eight leave, and at last the zone of n3 loses its power.
+/// Consul 1.7.3 with three zones, each with one server and 10 to 19 clients.
 /// </summary>
 public sealed class ZoneFailureTests
 {
+    // The zone of n3 is cut off, ten clients are killed and return, eight leave, and the zone of n3 loses its power.
     private const string OfServers = "consul-logs-of-the-servers-of-three-zones";
 
     [Fact]
@@ -33,4 +34,61 @@ public sealed class ZoneFailureTests
     public void A_zone_that_is_lost_twice_is_no_sign_of_a_changed_clock() => Assert.DoesNotContain(
         Of("consul-logs-of-four-clients-of-three-zones").Notes,
         note => note.Contains("clock", StringComparison.Ordinal));
+
+    // n2 hears of the end of c1-2 before its intent, and lists it as failed. n1 and n3 see it leave.
+    [Fact]
+    public void A_leave_that_one_server_takes_for_a_failure_is_no_incident() => Assert.DoesNotContain(
+        Of(OfServers).Incidents, one => one.Title.StartsWith("c1-2 ", StringComparison.Ordinal));
+
+    // In the second recording, the block begins seconds after another fault.
+    [Theory]
+    [InlineData("consul-udp-is-blocked-for-a-zone")]
+    [InlineData("consul-udp-is-blocked-for-a-zone-after-another-fault")]
+    public void A_zone_without_UDP_is_named_and_not_withdrawn(string recording)
+    {
+        var cause = Assert.Single(Of(recording).WithSimulation().Causes, one => one.Kind == FaultKind.BlockedUdp);
+
+        Assert.Contains("while TCP is open: n3, c3-1, c3-2, c3-3, ", cause.Title);
+    }
+
+    // The zone of n3 loses 30 % of its packets on all ports.
+    [Fact]
+    public void A_server_that_has_trouble_in_both_pools_has_no_closed_port_of_the_WAN_pool() => Assert.DoesNotContain(
+        Of("consul-zone-loses-packets").Causes, cause => cause.Kind == FaultKind.SecondPool);
+
+    // Two zones lose their power. c1-1 runs on.
+    [Fact]
+    public void The_start_of_other_members_is_no_sign_that_their_witness_was_cut_off() => Assert.DoesNotContain(
+        Of("consul-tails-after-two-zones-return").Incidents,
+        one => one.Title.StartsWith("c1-1 alone listed", StringComparison.Ordinal));
+
+    // These logs are generated. Even and odd members are divided, and each lists four of the others per second.
+    [Fact]
+    public void A_cut_of_hundreds_of_members_is_not_dated_by_its_last_verdict()
+    {
+        var cut = Assert.Single(Diagnose(string.Join('\n', Enumerable.Range(0, 4).SelectMany(LinesOf))).Causes);
+
+        Assert.InRange(TimeOnly.FromDateTime(new DateTime(cut.Period.From.Ticks)), new(12, 5, 0), new(12, 5, 30));
+
+        static IEnumerable<string> LinesOf(int author)
+        {
+            var all = Enumerable.Range(0, 400).OrderBy(member => member != author).ToList();
+            int[] others = [.. all.Where(member => member % 2 != author % 2)];
+            new Random(author).Shuffle(others);
+            return
+            [
+                $"==> m{author} <==",
+                Line(0, "agent: Serf agent starting"),
+                .. all.Select(member => Line(0, $"serf: EventMemberJoin: {Describe(member)}")),
+                .. others.Take(30).Select((member, second) =>
+                    Line(300 + second, $"memberlist: Suspect m{member} has failed, no acks received")),
+                .. others.Select((member, place) =>
+                    Line(330 + place / 4, $"serf: EventMemberFailed: {Describe(member)}")),
+            ];
+        }
+
+        static string Line(int second, string text) => $"2026/12/24 12:{second / 60:00}:{second % 60:00} [INFO] {text}";
+
+        static string Describe(int member) => $"m{member} 10.0.{member / 250}.{member % 250}";
+    }
 }
