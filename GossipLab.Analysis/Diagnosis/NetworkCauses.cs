@@ -30,8 +30,7 @@ internal static class NetworkCauses
         }
 
         return LogFacts.Split(OfFirstMember(facts, all), ProbesOfPause * facts.ProbeInterval)
-            .Select(answers => WithoutEarlierFault(facts, answers))
-            .SelectMany(answers => new[] { answers, AfterSuspicions(facts, answers) })
+            .Select(answers => WithoutFaultBeforeZone(facts, WithoutEarlierFault(facts, answers)))
             .Where(answers => answers.Count >= MinCount && IsLasting(facts, answers)).Take(MaxPeriods)
             .Select(answers => BlockedIn(facts, answers)).FirstOrDefault(found => found is not null);
     }
@@ -45,15 +44,10 @@ internal static class NetworkCauses
             ? [.. runs.Skip(first).SelectMany(run => run)] : answers;
     }
 
-    // A block can follow a fault with suspicions within seconds. Loss at random would go on to cause some.
-    private static List<LogEvent> AfterSuspicions(LogFacts facts, List<LogEvent> answers)
-    {
-        var margin = ProbesOfMargin * facts.ProbeInterval;
-        var last = facts.Within(answers[0].At, answers[^1].At + margin)
-            .LastOf(found => found.Kind is LogEventKind.Suspicion or LogEventKind.Refutation);
-        var rest = answers.FindAll(found => found.At > last?.At + margin);
-        return BlockedZones.Find(rest).Length > 0 ? rest : [];
-    }
+    // Each member probes one of a zone every few seconds. So what comes before a pause is another fault.
+    private static List<LogEvent> WithoutFaultBeforeZone(LogFacts facts, List<LogEvent> answers) =>
+        LogFacts.Split(answers, 2 * MaxProbesOfPing * facts.ProbeInterval) is [_, .., var last]
+        && BlockedZones.Find(last).Length > 0 ? last : answers;
 
     // When a cut is repaired, TCP repeats the pings that were under way, and UDP does not. Each member has one such
     // ping in each pool, which can wait for several probe intervals.
@@ -143,7 +137,9 @@ internal static class NetworkCauses
         bool IsThirdWitness(LogMember other) => other.HasLog && !LogCoverage.BeginsAfter(other, answers[0].At)
             && !members.Any(member => facts.Log.Members[member] == other);
 
-        bool IsOfBlock(LogEvent found) => !found.IsJoin && (members is [] || members.Any(found.Concerns))
+        // The known members of a zone can be only a part of it.
+        bool IsOfBlock(LogEvent found) => !found.IsJoin && (members is [] || members.Any(found.Concerns)
+                || (members.Length > 2 && found.Kind == LogEventKind.OnlyTcpAnswered))
             && found.At >= answers[0].At - margin && found.At <= answers[^1].At + margin;
     }
 

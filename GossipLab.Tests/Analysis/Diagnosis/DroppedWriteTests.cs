@@ -28,7 +28,8 @@ public sealed class DroppedWriteTests
 
     [Fact]
     public void The_effect_of_a_failover_tells_how_long_the_primary_had_been_gone() =>
-        Assert.Contains(Of(Frozen).Interruptions, one => one.Text.Contains("n1 seems to have ended 5.8 s earlier"));
+        Assert.Contains(Of(Frozen).Interruptions,
+            one => one.Text.Contains("n1 had refused the connections of its replica for at least 5.8 s"));
 
     [Fact]
     public void A_late_failover_also_calls_for_saving_the_primary_behind_the_cut() => Assert.Contains(

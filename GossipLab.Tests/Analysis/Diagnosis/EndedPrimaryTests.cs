@@ -22,8 +22,13 @@ public sealed class EndedPrimaryTests
     }
 
     [Fact]
-    public void A_host_with_two_nodes_names_neither() => Assert.Empty(Diagnose(
-        Read("sequences/redis-two-frozen-one-killed").Replace("10.131.0.5:6379", "10.131.0.2:6380")).Causes);
+    public void A_host_with_two_nodes_names_neither_unless_their_starts_have_the_ports()
+    {
+        var text = Read("sequences/redis-two-frozen-one-killed").Replace("10.131.0.5:6379", "10.131.0.2:6380");
+
+        Assert.Empty(Diagnose(text.Replace("Running mode=cluster, port=", "")).Causes);
+        Assert.StartsWith("redis-2 had stopped", Assert.Single(Diagnose(text).Causes).Title);
+    }
 
     [Fact]
     public void A_flagged_primary_that_refuses_its_replica_does_not_hang()

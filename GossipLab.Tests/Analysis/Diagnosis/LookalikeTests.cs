@@ -114,7 +114,7 @@ public sealed class LookalikeTests
     {
         var diagnosis = Of("redis-empty-replica-replaces-a-stopped-primary");
 
-        Assert.Contains(diagnosis.DataWarnings, warning => warning.Contains("only the old primary can have the keys"));
+        Assert.Contains(diagnosis.DataWarnings, warning => warning.Contains("only the old primary, or a further"));
         Assert.DoesNotContain("start it", diagnosis.OngoingFirst[0].Advice);
     }
 

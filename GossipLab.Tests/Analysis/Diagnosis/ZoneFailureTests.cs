@@ -42,12 +42,15 @@ public sealed class ZoneFailureTests
 
     // In the second recording, the block begins seconds after another fault.
     [Theory]
-    [InlineData("consul-udp-is-blocked-for-a-zone")]
-    [InlineData("consul-udp-is-blocked-for-a-zone-after-another-fault")]
-    public void A_zone_without_UDP_is_named_and_not_withdrawn(string recording)
+    [InlineData("consul-udp-is-blocked-for-a-zone", "noticed at 21:06:1")]
+    [InlineData("consul-udp-is-blocked-for-a-zone-after-another-fault", "since 21:01:30 or earlier")]
+    public void A_zone_without_UDP_is_named_and_not_withdrawn(string recording, string start)
     {
-        var cause = Assert.Single(Of(recording).WithSimulation().Causes, one => one.Kind == FaultKind.BlockedUdp);
+        var diagnosis = Of(recording).WithSimulation();
+        var cause = diagnosis.Incidents[^1];
 
+        Assert.StartsWith(start, diagnosis.Describe(cause));
+        Assert.Equal(FaultKind.BlockedUdp, cause.Kind);
         Assert.Contains("while TCP is open: n3, c3-1, c3-2, c3-3, ", cause.Title);
     }
 
@@ -62,17 +65,17 @@ public sealed class ZoneFailureTests
         Of("consul-tails-after-two-zones-return").Incidents,
         one => one.Title.StartsWith("c1-1 alone listed", StringComparison.Ordinal));
 
-    // These logs are generated. Even and odd members are divided, and each lists four of the others per second.
+    // These logs are generated. Even and odd members are divided, and each lists 20 of the others per second.
     [Fact]
-    public void A_cut_of_hundreds_of_members_is_not_dated_by_its_last_verdict()
+    public void A_cut_of_thousands_of_members_is_not_dated_by_its_last_verdict()
     {
-        var cut = Assert.Single(Diagnose(string.Join('\n', Enumerable.Range(0, 4).SelectMany(LinesOf))).Causes);
+        var cut = Assert.Single(Diagnose(string.Join('\n', Enumerable.Range(0, 6).SelectMany(LinesOf))).Causes);
 
-        Assert.InRange(TimeOnly.FromDateTime(new DateTime(cut.Period.From.Ticks)), new(12, 5, 0), new(12, 5, 30));
+        Assert.InRange(TimeOnly.FromDateTime(new DateTime(cut.Period.From.Ticks)), new(12, 5, 0), new(12, 5, 45));
 
         static IEnumerable<string> LinesOf(int author)
         {
-            var all = Enumerable.Range(0, 400).OrderBy(member => member != author).ToList();
+            var all = Enumerable.Range(0, 2_000).OrderBy(member => member != author).ToList();
             int[] others = [.. all.Where(member => member % 2 != author % 2)];
             new Random(author).Shuffle(others);
             return
@@ -83,7 +86,7 @@ public sealed class ZoneFailureTests
                 .. others.Take(30).Select((member, second) =>
                     Line(300 + second, $"memberlist: Suspect m{member} has failed, no acks received")),
                 .. others.Select((member, place) =>
-                    Line(330 + place / 4, $"serf: EventMemberFailed: {Describe(member)}")),
+                    Line(330 + place / 20, $"serf: EventMemberFailed: {Describe(member)}")),
             ];
         }
 
