@@ -100,7 +100,12 @@ internal sealed class FailuresWithinSides
             .DistinctBy(found => found.Subject).ToList();
         var ofRunning = verdicts.FindAll(found => _lastAccusations.ContainsKey(found.Subject));
         var last = verdicts.UnionBy(suspicions.Where(IsByLargerSide).Reverse(), found => found.Subject);
-        return [.. last.Where(IsApart).Select(found => found.Subject).Except(_members)];
+
+        // The verdicts on many members take longer, but follow each other without a pause.
+        var together = LogFacts.Split(verdicts, SameCut / 2)
+            .Where(run => MassFailures.AreMany(run) && run.Exists(ofRunning.Contains))
+            .SelectMany(run => run);
+        return [.. last.Except(together).Where(IsApart).Select(found => found.Subject).Except(_members)];
 
         bool IsByLargerSide(LogEvent found) => side.Contains(found.Author) != side.Contains(found.Subject)
             && (side.Contains(found.Subject) ? lead <= 0 : lead >= 0);

@@ -220,7 +220,8 @@ internal static class LogCoverage
 
         // A member that accuses nobody, and is missed long before those that do, may have ended before the cut.
         var accusers = across.Select(found => found.Author).ToHashSet();
-        if (across.FirstOf(found => accusers.Contains(found.Subject))?.At - across[0].At > 3 * Detection)
+        if (across.FirstOf(found => accusers.Contains(found.Subject))?.At - across[0].At > 3 * Detection
+            && !(MassFailures.AreMany(inward) && MassFailures.AreMany(outward)))
         {
             return false;
         }

@@ -33,6 +33,10 @@ internal static class MassFailures
         return [.. groups.Where(group => group.Members.Length >= MinMembers).Select(group => Describe(facts, group))];
     }
 
+    /// <summary>Returns whether lines are about so many members that probes and verdicts take long for all.</summary>
+    public static bool AreMany(IEnumerable<LogEvent> lines) =>
+        lines.DistinctBy(found => found.Subject).Skip(2 * MinMembers).Any();
+
     // The end of a server, a removal and a member's own lines each need words of their own.
     private static bool IsPlain(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes
         && outage is { First.IsSecondPool: false, IsEndUnreported: false }

@@ -349,7 +349,7 @@ internal static class Onsets
         if (cut.Majority == PartitionSide.Named
             || verdicts.LastOf(found => cut.Members.Contains(found.Subject)) is not { } last
             || last.At - verdicts[0].At < MaxSpreadOfVerdicts
-            || LogFacts.Split(verdicts, Noticing) is [{ Count: > 2 * MassFailures.MinMembers }]) // Many take longer.
+            || (MassFailures.AreMany(verdicts) && LogFacts.Split(verdicts, Noticing).Count == 1))
         {
             return null;
         }

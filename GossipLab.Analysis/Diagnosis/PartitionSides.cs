@@ -34,7 +34,12 @@ internal static class PartitionSides
         }
 
         var proved = cut.Problems.FirstOf(found => IsOfRunningMember(facts, found))?.At;
-        return proved > from + 2 * Agreement ? proved : null;
+
+        // In a large cluster, it takes long until a probe hits one of the few members with a log.
+        var bySide = cut.Problems.Where(found => found.Kind == LogEventKind.Suspicion && found.At < proved)
+            .ToLookup(found => cut.Members.Contains(found.Author));
+        var isWide = MassFailures.AreMany(bySide[true]) && MassFailures.AreMany(bySide[false]);
+        return proved > from + 2 * Agreement && !isWide ? proved : null;
     }
 
     /// <summary>Returns whether a member hangs: it is silent, and its machine is reached from the other side.</summary>

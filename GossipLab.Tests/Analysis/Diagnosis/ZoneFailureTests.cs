@@ -67,11 +67,14 @@ public sealed class ZoneFailureTests
 
     // These logs are generated. Even and odd members are divided, and each lists 20 of the others per second.
     [Fact]
-    public void A_cut_of_thousands_of_members_is_not_dated_by_its_last_verdict()
+    public void A_cut_of_thousands_of_members_is_one_incident_from_its_first_suspicion_on()
     {
-        var cut = Assert.Single(Diagnose(string.Join('\n', Enumerable.Range(0, 6).SelectMany(LinesOf))).Causes);
+        var diagnosis = Diagnose(string.Join('\n', Enumerable.Range(0, 6).SelectMany(LinesOf)));
+        var cut = Assert.Single(diagnosis.Incidents);
 
-        Assert.InRange(TimeOnly.FromDateTime(new DateTime(cut.Period.From.Ticks)), new(12, 5, 0), new(12, 5, 45));
+        Assert.Equal(FaultKind.Partition, cut.Kind);
+        Assert.Equal(1_000, cut.Members.Count);
+        Assert.StartsWith("noticed at 12:05:00", diagnosis.Describe(cut));
 
         static IEnumerable<string> LinesOf(int author)
         {
