@@ -112,9 +112,7 @@ internal static class EmptyServers
         let led = FindWins(facts).LastOf(one => one.At < start.At)
         where won is { } next && next.Author != start.Author && next.Author != led?.Author
             && !WasReplaced(facts, start, next.At)
-        let warning = facts.Servers.Count <= RaftServers.UsualMinimum
-            ? DescribeStaleLeader(facts, start, won.GetValueOrDefault())
-            : DescribeDrop(facts, start, won.GetValueOrDefault())
+        let warning = DescribeStaleLeader(facts, start, won.GetValueOrDefault())
         where warning is not null
         select warning).TakeLast(1);
 
@@ -177,12 +175,20 @@ internal static class EmptyServers
         var winner = facts.NameOf(election.Author);
         var emptied = facts.NameOf(start.Author);
         int[] away = [.. facts.Servers.Except([start.Author, election.Author]).Where(IsSilent)];
-        var hasRescue = away is [var third] && !(facts.Log.Members[third].Last >= election.At)
-            && facts.OutagesOf(third).Any(outage => outage.IsOpen);
-        var rescue = hasRescue
-            ? $"Copy the data folder of {facts.NamesOf(away)} before it runs again: it then drops them."
-            : "Check the keys.";
-        if (HasMissedEntries(facts, election.Author, start))
+        int[] down =
+        [
+            .. away.Where(server => !(facts.Log.Members[server].Last >= election.At)
+                && facts.OutagesOf(server).Any(outage => outage.IsOpen)),
+        ];
+        var hasRescue = down.Length > 0;
+        var rescue = down switch
+        {
+            [] => "Check the keys.",
+            [_] => $"Copy the data folder of {facts.NamesOf(down)} before it runs again: it then drops them.",
+            _ => $"Copy the data folders of {facts.NamesOf(down)} before they run again: they then drop them.",
+        };
+        var isSmall = facts.Servers.Count <= RaftServers.UsualMinimum;
+        if (isSmall && HasMissedEntries(facts, election.Author, start))
         {
             var amount = WereAwayTogether(facts, election, start)
                 ? " There can have been none: the third server was missed at about the same time." : "";
@@ -191,14 +197,18 @@ internal static class EmptyServers
                 + $"it. Writes from its absence are then gone.{amount} {rescue}") { HasRescue = hasRescue };
         }
 
-        if (away.Length == 0)
+        // The other servers can have been a majority without that vote.
+        var drop = DescribeDrop(facts, start, election);
+        var isVoteNeeded = away.Length > 0 && 2 * (facts.Servers.Count - away.Length - 1) <= facts.Servers.Count;
+        if (!isVoteNeeded || (drop is not null && !hasRescue))
         {
-            return DescribeDrop(facts, start, election);
+            return drop;
         }
 
         return new DataWarning(election.At, $"Data may be lost: {winner} was elected at "
-            + $"{facts.TimeOf(election.At)} while {facts.NamesOf(away)} was away, so with the vote of {emptied}, which "
-            + $"was back without the state of Raft. Writes that had not reached {winner} are then gone. {rescue}")
+            + $"{facts.TimeOf(election.At)} while {facts.NamesOf(away)} {(away.Length == 1 ? "was" : "were")} away, so "
+            + $"with the vote of {emptied}, which was back without the state of Raft. Writes that had not reached "
+            + $"{winner} are then gone. {rescue}")
         {
             HasRescue = hasRescue,
         };
@@ -226,10 +236,11 @@ internal static class EmptyServers
                 + $"{facts.TimeOf(drop.At)}. They can be acknowledged writes: check the latest keys, and keep any "
                 + $"earlier copy of the data folder of {facts.AuthorOf(drop)}.");
 
-    // It was missed while the server that has lost its state still ran, and was not back well before that loss.
+    // It was missed while the server that has lost its state still ran, and that one did not see it back for long.
     private static bool HasMissedEntries(LogFacts facts, int server, LogEvent start) => facts.OutagesOf(server).Any(
         outage => outage is { IsFailed: true, First.IsSecondPool: false } && outage.Listers.Contains(start.Author)
-            && outage.From < start.At && (outage.IsOpen || outage.End > start.At - StartDuration));
+            && outage.From < start.At && !facts.By(start.Author, outage.From, start.At - StartDuration)
+                .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Subject == server));
 
     // One of three servers cannot store a write, unless it has elected itself alone.
     private static bool WereAwayTogether(LogFacts facts, LogEvent election, LogEvent start)

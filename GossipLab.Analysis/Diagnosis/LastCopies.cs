@@ -118,9 +118,10 @@ internal static class LastCopies
     {
         var doubt = replicas.TrueForAll(member => HasGotKeys(facts, member)) ? ""
             : " The logs do not rule out that it is empty: check INFO keyspace before you promote it.";
-        var wait = state.MayLackMembers ? "" : " Unless the primary has saved all its keys, start it only after a "
-            + "failover. If it has ended and none comes within a minute, run CLUSTER FAILOVER FORCE on a replica that "
-            + "has the keys.";
+        var hasOtherSteps = state.MayLackMembers || NewerSnapshots.Describe(facts, state).Any();
+        var wait = hasOtherSteps ? "" : " Unless the files of the primary are the newer copy, start it only after a "
+            + "failover. If it has ended and none comes within a minute, wake or start its other replicas, if it has "
+            + "any, and run CLUSTER FAILOVER FORCE on the one that got writes last.";
         return $"{facts.NamesOf(replicas)} {Risk} Before you start the primary, {Rescue}{doubt}{wait}";
     }
 

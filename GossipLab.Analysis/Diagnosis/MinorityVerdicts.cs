@@ -75,7 +75,7 @@ internal static class MinorityVerdicts
         return accusers switch
         {
             _ when accusers.Intersect(members).Any() || accusers.Length > members.Length => null,
-            _ when facts.AreAllServersKnown && !facts.Servers.Except(accusers).Any() => null,
+            _ when facts.AreAllServersKnown && RaftServers.HaveMajority(facts, accusers) => null,
 
             // One failure in a single log is the usual case.
             [_] when facts.OnlyAuthor >= 0 && members.Length == 1 => null,

@@ -26,8 +26,7 @@ internal static class NewerSnapshots
         var name = facts.NameOf(replica);
         return $"{primary} saved a snapshot at {facts.TimeOf(save.At)}, when {name} did not replicate from it. So that "
             + $"file can have writes that a failover to {name} would drop, even if it has fewer keys. Copy the data "
-            + $"files of both. Bring {primary} back in place of a failover, unless it had lost its keys before, or "
-            + $"redis-check-rdb shows a lower repl-offset than INFO replication on {name}.";
+            + $"files of both. Bring {primary} back in place of a failover, unless it had itself lost keys before.";
     }
 
     // Returns the latest time at which the replica can have got anything; null if that is not known.

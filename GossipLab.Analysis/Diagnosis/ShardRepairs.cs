@@ -14,21 +14,24 @@ internal static class ShardRepairs
         + "in a file, start the primary only after a failover.";
 
     /// <summary>How to tell which copy of a shard is the newer one.</summary>
-    /// <remarks>This held in 10 of 10 runs. Keys expire or are deleted, so their number misled in 3 of 3.</remarks>
-    public const string Offsets = "The newer copy has the higher offset, even if it has fewer keys: redis-check-rdb "
-        + "shows the repl-offset of a snapshot, and INFO replication the master_repl_offset of a node. Of several "
-        + "replicas, also stopped ones, only that with the highest offset may take over.";
+    /// <remarks>
+    /// Keys expire or are deleted, so their number misled in 3 of 3 runs. A restart can raise or reset an offset.
+    /// </remarks>
+    public const string NewerCopy = "The newer copy is the one that got writes last, even if it has fewer keys. Of "
+        + "several replicas, also stopped or frozen ones, only the newest may take over. The guide \"Watching a "
+        + "running cluster\" tells how to find it, under \"Finding the newer copy\".";
 
     private const int MaxShards = 8;
     private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
 
     private const string Compare =
-        $"If a primary has ended and has no append-only file, compare its snapshot with its replica. {Offsets}";
+        $"If a primary has ended and has no append-only file, compare its snapshot with its replica. {NewerCopy}";
 
     // With Redis 8.8.0, a takeover in one shard cost the 139 keys that a primary of another had taken behind a cut.
-    private const string BringBack = "Before any takeover, bring back each primary that has all its keys: repair a "
-        + "cut, wake one that hangs, start one whose files are the newer copy. A takeover restores the majority, and "
-        + "then replicas that lack keys replace such primaries too.";
+    // Starting two primaries 30 s apart cost 48.
+    private const string BringBack = "Before any takeover, bring back each primary that has all its keys, all at the "
+        + "same time: repair a cut, wake one that hangs, start one whose files are the newer copy. As soon as there is "
+        + "a majority, replicas that lack keys replace the primaries that are still missing.";
 
     private const string RestoreMajority = $"Then start the others. {OnlySnapshot}\nFor that failover, and for a "
         + "primary that is lost for good, run CLUSTER FAILOVER TAKEOVER on a replica on which INFO keyspace shows the "
@@ -42,7 +45,7 @@ internal static class ShardRepairs
 
     private const string Restart = $"Then start what is down, first a primary that has its data. {OnlySnapshot}\n"
         + "Only for that failover, or if the data of the primary is lost for good, run CLUSTER FAILOVER FORCE on a "
-        + "replica that has the keys (INFO keyspace), if there is one: it can lack the last writes, and the primary "
+        + "replica that has the newest keys, if there is one: it can lack the last writes, and the primary "
         + "then drops them. If most primaries are away, FORCE gets no votes, and only TAKEOVER works.";
 
     /// <summary>Returns the causes with these steps in the advice of those that keep slots from being served.</summary>

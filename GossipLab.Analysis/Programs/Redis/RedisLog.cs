@@ -275,11 +275,11 @@ internal static class RedisLog
             + "once the other way: a node learns its own new address only when it is met. Then check "
             + "master_link_status on each replica.",
         [FaultKind.FailoverBlocked] = "If the primary hangs or runs behind a cut, bring it back: it can have the only "
-            + "copy of the last writes.\nIf it has ended, find out which of the two has the newer copy, since the "
-            + "other will drop its own. Without appendonly in its configuration file, the primary has only its last "
-            + $"snapshot. {ShardRepairs.Offsets}\nIf the "
-            + "primary has the newer one, start it. Otherwise run CLUSTER FAILOVER FORCE on the replica. That needs "
-            + "the votes of most primaries: if it cannot get them, use TAKEOVER. What it has not replicated is lost.",
+            + "copy of the last writes. Also start it if it has its append-only file, and appendonly in its "
+            + "configuration file.\nOtherwise it has only its last snapshot. Find out whether that or the replica is "
+            + $"newer, since the other will be dropped. {ShardRepairs.NewerCopy}\nIf the snapshot is newer, start the "
+            + "primary. Otherwise run CLUSTER FAILOVER FORCE on the replica. That needs the votes of most primaries: "
+            + "if it cannot get them, use TAKEOVER. What it has not replicated is lost.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
             + "Until then it gets no data, so a failover either does not come, or loses writes. Compare INFO keyspace "
             + "on both before: the replica then drops its keys, also if its primary has restarted with fewer.",

@@ -34,7 +34,7 @@ public sealed class AdviceStepTests
     {
         var notes = Diagnose(Read("incidents/redis-no-failover")).Notes;
 
-        Assert.Contains(notes, note => note.Contains("the last writes. If it has ended, find out"));
+        Assert.Contains(notes, note => note.Contains("configuration file. Otherwise it has only"));
     }
 
     [Fact]

@@ -12,6 +12,16 @@ public sealed class LatestCopyTests
     public void A_snapshot_from_the_absence_of_the_replica_is_the_first_rescue(string recording, string start) =>
         Assert.StartsWith(start, Of(recording).Rescues[0]);
 
+    // Keys that expired during its absence gave n1 the offset 57,595. The complete snapshot of n5 has 45,161.
+    [Fact]
+    public void No_note_offers_a_failover_to_a_replica_that_has_missed_the_last_snapshot()
+    {
+        var rescues = Of("redis-stale-replica-has-the-higher-offset").Rescues;
+
+        Assert.Contains("Bring n5 back in place of a failover", rescues[0]);
+        Assert.All(rescues, rescue => Assert.DoesNotMatch("offset|FORCE", rescue));
+    }
+
     [Fact]
     public void A_snapshot_that_a_primary_saved_as_a_replica_is_not_taken_for_newer() => Assert.DoesNotContain(
         Of("valkey-new-replica-is-refused-by-a-dead-primary").Notes,
@@ -57,15 +67,27 @@ public sealed class LatestCopyTests
     public void The_vote_of_an_empty_server_gets_a_warning_among_five_servers_too() => Assert.Contains(
         "n1 had entries that it lacked", Assert.Single(Of("consul-empty-servers-of-five-elect").DataWarnings));
 
+    // Two stale servers and an empty one have elected a leader. Only n1 and n2 have 40 of the 60 keys.
+    [Fact]
+    public void Servers_that_were_down_during_such_an_election_are_copied_before_their_start() => Assert.EndsWith(
+        "Copy the data folders of n1 and n2 before they run again: they then drop them.",
+        Assert.Single(Of("consul-two-of-five-servers-have-the-last-copy").Rescues));
+
+    // n2 returns when the others are down, and only a client sees that. Then the others start empty.
+    [Fact]
+    public void A_return_that_only_a_client_sees_does_not_show_that_a_server_has_caught_up() => Assert.StartsWith(
+        "Data may be lost: n2 had been away",
+        Assert.Single(Of("consul-stale-server-returns-before-two-empty-ones").DataWarnings));
+
     // Keys had expired or were deleted, so the copy with more keys was the older one.
     [Theory]
     [InlineData("redis-killed-primary-has-the-newer-snapshot")]
     [InlineData("redis-two-primaries-are-shut-down-without-a-save")]
-    public void Copies_of_a_shard_are_compared_by_their_offsets_before_any_failover(string recording)
+    public void Copies_of_a_shard_are_compared_by_their_last_writes_before_any_failover(string recording)
     {
         var steps = Of(recording).OngoingFirst[0].Steps;
 
-        Assert.Contains("The newer copy has the higher offset", steps[1]);
+        Assert.Contains("The newer copy is the one that got writes last", steps[1]);
         Assert.DoesNotContain(steps.Take(2), step => step.Contains("CLUSTER FAILOVER", StringComparison.Ordinal));
     }
 

@@ -17,12 +17,12 @@ public sealed class SharedMachineTests
 
     // n22 has 383 keys, and n32 has 477.
     [Fact]
-    public void Of_two_replicas_only_that_with_the_highest_offset_is_to_take_over()
+    public void Of_two_replicas_only_the_newest_is_to_take_over()
     {
         var steps = Of("redis-two-replicas-differ").Incidents.SelectMany(one => one.Steps).ToList();
 
         Assert.Contains(steps, step => step.Contains("n22 and n32 followed n11", StringComparison.Ordinal));
-        Assert.Contains(steps, step => step.EndsWith("the highest offset may take over.", StringComparison.Ordinal));
+        Assert.Contains(steps, step => step.Contains("only the newest may take over", StringComparison.Ordinal));
     }
 
     // Six seconds after their start, the nodes of a machine get verdicts on each other from the time of its outage.
