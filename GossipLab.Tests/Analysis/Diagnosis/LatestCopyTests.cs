@@ -42,8 +42,8 @@ public sealed class LatestCopyTests
         var diagnosis = Of(recording);
 
         Assert.Contains("keep the empty servers stopped", Assert.Single(diagnosis.Rescues));
-        Assert.Contains("\"Data rescue\"", diagnosis.OngoingFirst[0].Steps[0]);
-        Assert.StartsWith("While there is no leader, keep ", diagnosis.OngoingFirst[0].Steps[1]);
+        Assert.StartsWith("While there is no leader, keep ", diagnosis.OngoingFirst[0].Steps[0]);
+        Assert.Equal("Copy the data folders first.", diagnosis.OngoingFirst[0].Steps[1]);
     }
 
     // n4 and n5 were stopped as advised. The start of all five at once left 50 of 100 keys.
