@@ -166,6 +166,14 @@ internal static class MinorityVerdicts
             return false;
         }
 
+        // Of a large cluster, the logs of the servers are all there is. A client that most of them miss is out.
+        var present = witnesses.Where(witness => !facts.OutagesOf(witness).Any(outage => outage.IsOpen));
+        if (facts.AreAllServersKnown && RaftServers.HaveMajority(facts, present)
+            && !facts.Log.Members[accused].HasLog && !facts.Servers.Contains(accused))
+        {
+            return false;
+        }
+
         return facts.By(accused, since + Ending, since + Near).Any(IsMiss)
             || Array.TrueForAll(witnesses, one => MissesAnother(one) || IsMissed(one) || LacksServers(one));
 

@@ -32,6 +32,19 @@ public sealed class OutageTimelineTests : MudContext
         Assert.Equal(hasLine, timeline.FindAll("th").Any(name => name.TextContent == DiagnoseText.DataLoss));
     }
 
+    // The zone of c3-1 has lost its power. Only the logs of the three servers are given.
+    [Fact]
+    public void A_client_that_most_servers_miss_is_drawn_as_failed_and_omitted_members_are_counted()
+    {
+        var diagnosis = LogSamples.Of("consul-logs-of-the-servers-of-three-zones");
+
+        var timeline = Render<OutageTimeline>(parameters => parameters.Add(one => one.Diagnosis, diagnosis));
+
+        var row = timeline.FindAll("tr").Single(one => one.QuerySelector("th")?.TextContent == "c3-1");
+        Assert.Equal(DiagnoseText.LastsAtEnd, row.QuerySelectorAll("[role=img]")[^1].GetAttribute("aria-label"));
+        Assert.Contains("the 40 of 60 members", timeline.Find("p.note").TextContent);
+    }
+
     [Fact]
     public void The_silence_of_a_member_that_nobody_misses_is_not_drawn()
     {

@@ -36,7 +36,10 @@ internal static class DiagnoseText
     public const string MatrixCorner = "accuser ↓, accused →";
     public const string Timeline = "Timeline";
     public const string TimelineLead =
-        "Each member has a line. An empty place does not prove health: a fault need not show in the logs.";
+        "A line is one member. An empty place does not prove health: a fault need not show in the logs.";
+
+    public static string TimelineLimit(int shown, int all) =>
+        FormattableString.Invariant($"Shown are the {shown} of {all:N0} members with the most problems in this time.");
 
     public const string Roles = "Primaries and replicas";
     public const string RolesKey = "One row for each log. \"Not flagged\" does not prove health.";

@@ -39,6 +39,7 @@ public sealed partial class OutageTimeline
     private IReadOnlyList<(TimelineEnding, string)> _endings = [];
     private IReadOnlyList<OutageBar> _bars = [];
     private IReadOnlyList<TimelineRange> _ranges = [];
+    private int _memberCount;
     private TimelineRange _range;
     private ClusterDiagnosis? _drawn;
 
@@ -68,12 +69,13 @@ public sealed partial class OutageTimeline
         var bars = _bars.Where(bar => range.Overlaps(bar.From, bar.To)).ToLookup(bar => bar.Member);
         var restarts = Diagnosis.Restarts.Where(found => range.Overlaps(found.At, found.At))
             .ToLookup(found => found.Author, found => found.At);
+        var members = Enumerable.Range(0, Diagnosis.Log.Members.Count)
+            .Where(member => !Diagnosis.Log.Members[member].IsAddress || bars.Contains(member)).ToList();
+        _memberCount = members.Count;
         _rows =
         [
             .. RowsOfLeader().Prepend(RowOfData()).Where(row => row.Marks.Count > 0),
-            .. Enumerable.Range(0, Diagnosis.Log.Members.Count)
-                .Where(member => !Diagnosis.Log.Members[member].IsAddress || bars.Contains(member))
-                .OrderByDescending(member => bars[member].Count(IsOwn) + restarts[member].Count())
+            .. members.OrderByDescending(member => bars[member].Count(IsOwn) + restarts[member].Count())
                 .ThenByDescending(member => bars[member].Count())
                 .Take(MaxMembers).Order()
                 .Select(member => RowOf(member, [.. bars[member]], [.. restarts[member]])),
