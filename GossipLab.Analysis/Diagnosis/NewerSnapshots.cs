@@ -16,7 +16,12 @@ internal static class NewerSnapshots
         where primary.Kind is Absence.Down or Absence.Left && !StaleReplicas.HasSuccessor(facts, primary)
         where !LastCopies.HasStartedEmpty(facts, replica) // It has a warning of its own.
         let save = facts.Log.Side.Of(LogEventKind.Saved).LastOf(line => line.Author == primary.Member)
-        where FindLastContact(facts, replica, primary.Member) + ReplicationPeers.Closing < save?.At
+        let contact = FindLastContact(facts, replica, primary.Member)
+        where contact + ReplicationPeers.Closing < save?.At
+
+        // After a crash, the primary can lack what the replica has.
+        where !facts.Restarts.Where(facts.Starts.IsAfterCrash)
+            .Any(start => start.Author == primary.Member && start.At > contact && start.At < save?.At)
         where facts.Next(primary.Member, LogEventKind.Promoted, save.GetValueOrDefault().At) is null
         select Describe(facts, replica, save.GetValueOrDefault())).Take(MaxTold);
 

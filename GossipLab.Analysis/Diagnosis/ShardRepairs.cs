@@ -35,7 +35,8 @@ internal static class ShardRepairs
 
     private const string RestoreMajority = $"Then start the others. {OnlySnapshot}\nFor that failover, and for a "
         + "primary that is lost for good, run CLUSTER FAILOVER TAKEOVER on a replica on which INFO keyspace shows the "
-        + "keys.";
+        + "keys. Before the first takeover, stop each replica that is older than another of its shard: once there is "
+        + "a majority, it can take over by itself.";
 
     // The keys can be only in the memory of a replica that runs, and of which no line tells.
     // SAVE on an empty one would overwrite a file that has them.

@@ -22,6 +22,12 @@ public sealed class LatestCopyTests
         Assert.All(rescues, rescue => Assert.DoesNotMatch("offset|FORCE", rescue));
     }
 
+    // n5 was shut down with 200 keys. n1 was killed, restarted with 150, and saved these.
+    [Fact]
+    public void A_snapshot_from_after_a_crash_is_not_taken_for_newer() => Assert.DoesNotContain(
+        Of("valkey-primary-saves-after-a-restart-from-a-snapshot").Rescues,
+        rescue => rescue.Contains("in place of a failover", StringComparison.Ordinal));
+
     [Fact]
     public void A_snapshot_that_a_primary_saved_as_a_replica_is_not_taken_for_newer() => Assert.DoesNotContain(
         Of("valkey-new-replica-is-refused-by-a-dead-primary").Notes,
