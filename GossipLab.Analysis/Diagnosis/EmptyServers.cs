@@ -149,12 +149,15 @@ internal static class EmptyServers
             return true;
         }
 
-        var later = facts.Log.Elections.Where(found => found.At > start.At).ToList();
-        var missing = later.Where(found => found.Kind == LogEventKind.LeaderMissing
-            && found.At > start.At + Replacing && facts.End - found.At <= MaxPause).Select(found => found.Author);
-        return !later.Exists(found => found.IsElection) && facts.Servers.Count >= RaftServers.UsualMinimum
-            && !facts.Servers.Except(missing).Any();
+        return !facts.Log.Elections.Any(found => found.IsElection && found.At > start.At)
+            && facts.Servers.Count >= RaftServers.UsualMinimum
+            && !facts.Servers.Except(FindWithoutLeader(facts, start.At)).Any();
     }
+
+    /// <summary>Returns the members that still find no leader, although one would have acted on a start.</summary>
+    public static IEnumerable<int> FindWithoutLeader(LogFacts facts, TimeSpan start) => facts.Log.Elections
+        .Where(found => found.Kind == LogEventKind.LeaderMissing && found.At > start + Replacing)
+        .Where(found => facts.End - found.At <= MaxPause).Select(found => found.Author);
 
     /// <summary>Returns whether a leader has added a server since its start.</summary>
     public static bool IsAdded(LogFacts facts, LogEvent start) => facts.Log.Side.Of(LogEventKind.NonVoterAdded)

@@ -9,12 +9,6 @@ internal static class EmptyVoters
 {
     private static readonly TimeSpan Forming = TimeSpan.FromSeconds(5);
 
-    // A leader replaces the old ID when the server joins, and lets the new one vote 10 to 20 s later.
-    private static readonly TimeSpan Replacing = TimeSpan.FromSeconds(20);
-
-    // An agent without a leader says so again within this time.
-    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
-
     /// <summary>Warns of such servers, while others are missing and none is known to lead.</summary>
     /// <remarks>It does not say who has data: a leader sends it within a second, and its log can be missing.</remarks>
     public static IEnumerable<string> Describe(LogFacts facts, EndState state)
@@ -67,9 +61,7 @@ internal static class EmptyVoters
 
         // A server that the others do not reach finds no leader, also if they have one.
         var present = facts.Servers.Except(state.Absent.Select(one => one.Member)).ToList();
-        var isLeaderMissed = facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeaderMissing
-            && present.Contains(found.Author) && found.At > starts.Min(start => start.At) + Replacing
-            && facts.End - found.At <= MaxPause);
+        var isLeaderMissed = EmptyServers.FindWithoutLeader(facts, starts.Min(start => start.At)).Any(present.Contains);
         var isMajorityInDoubt = 2 * (missing.Count + empty.Count) >= facts.Servers.Count
             && starts.Exists(start => EmptyServers.HasLostState(facts, start)
                 && facts.Authors.Any(author => facts.Log.Members[author].First < start.At - Forming));

@@ -103,7 +103,8 @@ internal static class EndRemarks
         else if (ends.Select(lost.FindFirstLoss).OfType<LogEvent>().Select(loss => loss.At).ToList() is [_, _, ..] times
             && times.Max() - times.Min() > StoppedProcesses.Ending && !EndGroups.AreInTurn(facts, ends))
         {
-            yield return $"Their replicas lost them at different times, {facts.Between(times.Min(), times.Max())}.";
+            yield return "Their replication connections were lost at different times, "
+                + $"{facts.Between(times.Min(), times.Max())}.";
         }
     }
 

@@ -78,7 +78,11 @@ internal static class KeyMismatches
             .Where(one => facts.Next(one.Peer, LogEventKind.Started, one.At + Moment) is null).Select(one => one.Peer);
         var period = FindPeriod(facts, exclusion, lastLines);
         var parties = WithoutVisitors(facts, peers, own);
-        parties.RemoveAll(peer => peer == member && peers.Count > 1); // Further agents can send from its address.
+        if (parties.Count > 1)
+        {
+            parties.Remove(member); // Further agents can send from its address.
+        }
+
         var lasting = unchanged.Intersect(parties).ToList();
         var present = DescribePeers(facts, lasting.Count > 0 ? lasting : parties);
         var past = period.Status == IncidentStatus.Unknown ? present : DescribePeers(facts, parties);

@@ -15,8 +15,8 @@ internal static class RaftServers
         + "folders. Writes that it had not got are lost.";
 
     /// <summary>What to do if the servers that a majority needs cannot be started.</summary>
-    public const string LastResort = "If too few can return with their data, start no empty ones in their place. "
-        + "Only then follow the guide \"Watching a running cluster\" on a recovery, which can lose writes.";
+    public const string LastResort = "If too few can return with their data, do not start empty ones in their "
+        + "place. See the guide \"Watching a running cluster\" on a recovery, which can lose writes.";
 
     /// <summary>The smallest number of servers that survives a failure.</summary>
     public const int UsualMinimum = 3;

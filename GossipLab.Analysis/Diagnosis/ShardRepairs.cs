@@ -217,9 +217,10 @@ internal static class ShardRepairs
             from primary in primaries.Distinct().Order()
             let replicas = facts.Authors.Where(one => ShardMembers.FindPrimaryAtEnd(facts, one) == primary).ToList()
             where replicas.Count > 0
-            select $"{facts.NamesOf(replicas)} followed {facts.NameOf(primary)}").ToList();
-        var hasLists = shards.Exists(shard => shard.Contains(" and ", StringComparison.Ordinal));
-        var all = hasLists && shards.Count <= MaxShards ? string.Join("; ", shards) : LogFacts.List(shards);
+            select (replicas.Count, Text: $"{facts.NamesOf(replicas)} followed {facts.NameOf(primary)}")).ToList();
+        var texts = shards.ConvertAll(shard => shard.Text);
+        var hasLists = shards.Exists(shard => shard.Count > 1);
+        var all = hasLists && shards.Count <= MaxShards ? string.Join("; ", texts) : LogFacts.List(texts);
         return shards.Count == 0 ? "" : $" In their last lines, {all}.";
     }
 

@@ -107,6 +107,21 @@ public sealed class LatestCopyTests
     public void A_stale_leader_is_found_if_its_log_begins_after_its_election() => Assert.StartsWith(
         "Data may be lost: n3 ", Assert.Single(Of("consul-tails-begin-after-a-stale-election").DataWarnings));
 
+    // n5 has replaced n1, and n6 has replaced n2. The tails lack the first of these.
+    [Fact]
+    public void A_new_server_is_paired_with_the_last_one_that_went_before_it() => Assert.Contains(
+        Of("consul-tails-after-two-replacements").Incidents,
+        one => one.Title.EndsWith("Raft then had n6 in place of n2.", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_report_labels_the_note_to_which_its_steps_refer()
+    {
+        var report = GossipLab.Cli.DiagnosisReport.Write(Of("consul-two-of-five-servers-have-the-last-copy"));
+
+        Assert.Contains("\nData rescue: Data may be lost: n4 was elected", report);
+        Assert.Contains("1. First save the data, as the \"Data rescue\" note says.", report);
+    }
+
     [Fact]
     public void Servers_that_fail_to_start_count_against_the_quorum() => Assert.Contains(
         "If n1 and n2 are down, too few servers remain for a quorum",

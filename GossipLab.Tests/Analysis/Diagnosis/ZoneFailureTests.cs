@@ -65,6 +65,12 @@ public sealed class ZoneFailureTests
         Of("consul-tails-after-two-zones-return").Incidents,
         one => one.Title.StartsWith("c1-1 alone listed", StringComparison.Ordinal));
 
+    // Clients with a wrong key share the address of n2.
+    [Fact]
+    public void A_member_is_not_said_to_have_another_key_than_itself() => Assert.Contains(
+        Of("consul-wrong-key-comes-from-a-shared-address").Causes,
+        cause => cause.Title.Contains("another encryption key or label than n1 and n3", StringComparison.Ordinal));
+
     // These logs are generated. Even and odd members are divided, and each lists 20 of the others per second.
     [Fact]
     public void A_cut_of_thousands_of_members_is_one_incident_from_its_first_suspicion_on()
