@@ -218,6 +218,31 @@ public sealed class LabJourneys(BrowserFixture browser)
         await visit.Page.WaitForFunctionAsync("() => scrollY === 0");
     }
 
+    [Theory]
+    [InlineData(false, "24")]
+    [InlineData(false, "0")]
+    [InlineData(true, "0")]
+    public async Task The_bar_with_Apply_does_not_cover_the_setting_that_was_just_edited(bool isPhone, string nodes)
+    {
+        await using var visit = await browser.VisitAsync(isPhone ? VisitOptions.Phone : new VisitOptions());
+        await visit.GoAsync($"{ManualHello}&tab=more");
+        var field = visit.Find("parameter-nodes");
+        await field.FillAsync(nodes);
+        await field.EvaluateAsync("field => field.scrollIntoView({ block: 'end' })");
+        if (isPhone)
+        {
+            // The bar stands above the time controls.
+            await visit.Page.EvaluateAsync("() => scrollBy(0, 104)");
+        }
+
+        await field.BlurAsync();
+
+        await visit.Page.WaitForFunctionAsync("""
+            () => document.querySelector("[data-testid=parameter-nodes]").closest(".setting").getBoundingClientRect()
+                .bottom <= document.querySelector(".parameters footer")?.getBoundingClientRect().top + 1
+            """);
+    }
+
     [Fact]
     public async Task A_wrong_parameter_is_explained_in_place_and_changes_nothing()
     {

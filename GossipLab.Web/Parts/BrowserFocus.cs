@@ -20,4 +20,10 @@ internal static class BrowserFocus
 
     /// <summary>Scrolls the stage of the lab into view.</summary>
     public static Task ShowStageAsync(this IJSRuntime js) => js.CallModuleAsync(Module, "showStage");
+
+    /// <summary>Scrolls a setting out from under the bar with "Apply", if that covers it.</summary>
+    /// <param name="js">The browser.</param>
+    /// <param name="testId">The test id of its field.</param>
+    public static Task UncoverSettingAsync(this IJSRuntime js, string testId) =>
+        js.CallModuleAsync(Module, "uncoverSetting", testId);
 }

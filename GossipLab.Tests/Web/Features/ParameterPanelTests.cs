@@ -44,6 +44,16 @@ public sealed class ParameterPanelTests : MudContext
     }
 
     [Fact]
+    public async Task The_bar_names_the_setting_that_keeps_the_changes_from_being_applied()
+    {
+        var panel = RenderPanel(epoch: 1);
+
+        await Find(panel, "parameter-fan-out").ChangeAsync("40");
+
+        Assert.Equal("Correct \"Fan-out\" first.", Find(panel, "parameter-blocker").TextContent);
+    }
+
+    [Fact]
     public async Task Reset_restores_the_settings_of_the_run()
     {
         var panel = RenderPanel(epoch: 1);

@@ -1,17 +1,20 @@
 using GossipLab.Core.Settings;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Features.Parameters;
 
 /// <summary>
 /// The settings of the run. Changes take effect when they are applied. Errors are shown beside the fields.
 /// </summary>
-public sealed partial class ParameterPanel(LabLimits limits)
+public sealed partial class ParameterPanel(LabLimits limits, IJSRuntime js)
 {
     private ParameterDraft _draft = null!; // Made before the first render.
     private Scenario? _drafted;
+    private ParameterField? _justEdited;
     private int _draftedEpoch;
     private bool _isStale = true;
 
@@ -50,12 +53,22 @@ public sealed partial class ParameterPanel(LabLimits limits)
         return isStale;
     }
 
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (_justEdited is { } field)
+        {
+            _justEdited = null;
+            await js.UncoverSettingAsync(ParameterTestIds.ParameterPrefix + field.Id);
+        }
+    }
+
     private static bool IsOpenAtFirst(SettingGroup group) =>
         group is SettingGroup.Protocol or SettingGroup.Spread or SettingGroup.Network;
 
     private void Type(ParameterField field, string text)
     {
         _draft.SetText(field, text);
+        _justEdited = field;
         _isStale = true;
     }
 

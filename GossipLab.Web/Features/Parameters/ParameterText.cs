@@ -12,6 +12,8 @@ internal static class ParameterText
 
     public static string ApplyChanges(int count) => count == 1 ? "Apply 1 change" : $"Apply {count} changes";
 
+    public static string CorrectFirst(string label) => $"Correct \"{label}\" first.";
+
     public static string WholeNumber(string least, string most) =>
         $"Must be a whole number from {least} to {most}.";
 
@@ -40,6 +42,7 @@ internal static class ParameterTestIds
     public const string Parameters = "parameters";
     public const string ParameterPrefix = "parameter-";
     public const string ErrorPrefix = "parameter-fault-";
+    public const string Blocker = "parameter-blocker";
     public const string Fitted = "parameter-fitted";
     public const string Apply = "parameter-apply";
     public const string Reset = "parameter-reset";

@@ -18,3 +18,25 @@ export function follow(selector, isNew) {
 export function showStage() {
   document.querySelector(".stage-area")?.scrollIntoView({ block: "end" });
 }
+
+/**
+ * Scrolls a setting out from under the bar with "Apply", which appears after the edit. If the visitor has scrolled on
+ * since, nothing moves.
+ */
+export function uncoverSetting(testId) {
+  const setting = document.querySelector(`[data-testid="${testId}"]`)?.closest(".setting");
+  const bar = setting?.closest(".parameters")?.querySelector("footer")?.getBoundingClientRect();
+  if (!(setting instanceof HTMLElement) || !bar) return;
+  const box = setting.getBoundingClientRect();
+  if (box.bottom <= bar.top || box.top >= bar.bottom) return;
+  findScroller(setting)?.scrollBy({ top: box.bottom - bar.top, behavior: "instant" });
+}
+
+/** Returns the panel that scrolls an element. On a phone, that is the page. */
+function findScroller(element) {
+  for (let parent = element.parentElement; parent; parent = parent.parentElement) {
+    const canScroll = ["auto", "scroll"].includes(getComputedStyle(parent).overflowY);
+    if (canScroll && parent.scrollHeight > parent.clientHeight) return parent;
+  }
+  return document.scrollingElement;
+}
