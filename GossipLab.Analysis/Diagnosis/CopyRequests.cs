@@ -12,6 +12,13 @@ internal static class CopyRequests
     public static LogEvent? FindServed(LogFacts facts, int primary, TimeSpan since) =>
         FindWaiting(facts, primary, since) is null ? facts.Next(primary, LogEventKind.ReplicaConnected, since) : null;
 
+    /// <summary>Returns whether the log of the primary that a winner has replaced shows no turn to that one.</summary>
+    /// <remarks>A request then comes from another replica, and the old primary still has its own keys.</remarks>
+    public static bool IsOldPrimaryAway(LogFacts facts, LogEvent won) =>
+        StaleReplicas.FindReplaced(facts, won) is { } old && facts.Log.Members[old].HasLog && !facts.Log.IsFiltered
+        && facts.Log.Members[old].First <= won.At
+        && facts.Next(old, LogEventKind.Following, won.At - Moment) is null;
+
     /// <summary>Returns that request if the primary has put the copy off, and has sent none since; or null.</summary>
     public static LogEvent? FindWaiting(LogFacts facts, int primary, TimeSpan since)
     {

@@ -148,6 +148,10 @@ internal static class DataLosses
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>
     public static bool IsWarnedOf(LogFacts facts, TimeSpan at) => IsNear(facts.DataWarnings, at);
 
+    /// <summary>Returns whether such a warning says how to save keys.</summary>
+    public static bool HasRescue(LogFacts facts, TimeSpan at) =>
+        IsNear(facts.DataWarnings.FindAll(warning => warning.HasRescue), at);
+
     // A node that becomes a replica gets its keys from another.
     private static IEnumerable<DataWarning> DescribeTruncated(LogFacts facts) =>
         from line in facts.Log.Side.Of(LogEventKind.AppendFileTruncated)

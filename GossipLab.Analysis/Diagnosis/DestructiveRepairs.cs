@@ -100,10 +100,12 @@ internal static class DestructiveRepairs
         && state.Absent.Any(one => one.Kind is Absence.Down or Absence.ListedAsFailed
             && ReplicaCauses.IsPrimary(facts, one.Member));
 
-    private static bool IsOpen(LikelyCause incident) =>
+    /// <summary>Returns whether an incident may still need a repair.</summary>
+    public static bool IsOpen(LikelyCause incident) =>
         incident.Period.Status != IncidentStatus.Over && !incident.IsHarmless;
 
-    private static bool HasOwnRescue(LikelyCause incident) =>
+    /// <summary>Returns whether the advice of an incident says to save keys.</summary>
+    public static bool HasOwnRescue(LikelyCause incident) =>
         Array.Exists(RescuesInAdvice, words => incident.Advice.Contains(words, StringComparison.OrdinalIgnoreCase));
 
     // The return of a replica changes nothing while its primary is known to run.

@@ -103,7 +103,8 @@ internal static class DiagnosisSteps
         dated = KeyMismatches.WithIgnoredKey(facts, MovedMembers.AfterCut(facts, dated));
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         dated = EmptyVoters.WithOrder(facts, LastingFaultAdvice.Complete(facts, dated, state), state);
-        dated = PartitionSides.WithInnerCut(facts, StaleReplicas.WithRescue(facts, dated, state));
+        dated = AbsentReplicas.WithRescue(facts, StaleReplicas.WithRescue(facts, dated, state), state);
+        dated = PartitionSides.WithInnerCut(facts, dated);
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 

@@ -94,8 +94,9 @@ internal sealed class EventStore
         ref var series = ref CollectionsMarshal.GetValueRefOrAddDefault(
             _series, (found.Kind, found.Author, found.Subject), out _);
 
-        // Only its text tells the winner of an election.
-        if (found.Kind != LogEventKind.LeaderElected && (found.At - series?.Last)?.Duration() < TextInterval)
+        // Only its text tells the winner of an election, or the voters that remain after a removal.
+        if (found.Kind is not (LogEventKind.LeaderElected or LogEventKind.VoterRemoved)
+            && (found.At - series?.Last)?.Duration() < TextInterval)
         {
             return -1;
         }
@@ -112,7 +113,7 @@ internal sealed class EventStore
 
         // Go writes the reason of an error last, and Raft the list of its voters.
         var isLong = found.Kind is LogEventKind.StartFailed or LogEventKind.VoterRemoved;
-        var length = isLong ? 2 * MaxTextLength : MaxTextLength;
+        var length = isLong ? 3 * MaxTextLength : MaxTextLength;
         var text = line[..Math.Min(line.Length, length)].Trim().ToString();
         _texts.Add(new StoredText(text, label.ToString(), series, series.Count));
         return _texts.Count - 1;

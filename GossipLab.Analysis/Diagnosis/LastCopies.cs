@@ -25,24 +25,15 @@ internal static class LastCopies
         var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
         var running = facts.Authors.Except(gone).ToList();
         var waiting = running.FindAll(member => StaleReplicas.HasUnreplacedPrimary(facts, state, member));
-        var refused = running.Where(member => IsStillRefused(facts, member))
-            .Where(member => !LastEvidence.IsRefusedByRunning(facts, member)).Union(waiting).Order()
-            .ToLookup(member => HasStartedEmpty(facts, member));
-        if (refused.Contains(false))
+        var alone = running.Where(member => IsStillRefused(facts, member))
+            .Where(member => !LastEvidence.IsRefusedByRunning(facts, member)).Union(waiting).Order().ToList();
+        foreach (var warning in DescribeWithoutPrimary(facts, alone, state))
         {
-            yield return DescribeWaiting(facts, [.. refused[false]], state);
-        }
-
-        if (refused.Contains(true))
-        {
-            yield return $"No known line shows that {facts.NamesOf([.. refused[true]])} got keys after starting. Do "
-                + "not promote such a replica: the files of its primary may be the only copy of the shard, and would "
-                + "be replaced when that one returns. Copy them, and start the primary. If it only hangs, wake it "
-                + "instead: its memory can have more. Force a failover only if both are lost.";
+            yield return warning;
         }
 
         var apart = running.Where(member => HasCutOffPrimary(facts, state, member) && HasStartedEmpty(facts, member))
-            .Except(refused[true]).ToList();
+            .Except(alone).ToList();
         if (apart.Count > 0)
         {
             yield return $"No known line shows that {facts.NamesOf(apart)} got keys after starting. Do not promote "
@@ -51,7 +42,7 @@ internal static class LastCopies
         }
 
         // Without the logs of the primaries, no incident has this advice.
-        if (refused.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null) && state.MayLackMembers
+        if (alone.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null) && state.MayLackMembers
             && !facts.AllOutages.Any(outage => outage.IsOpen) && !MajorityLosses.IsRegained(facts))
         {
             yield return ShardRepairs.Repair;
@@ -88,7 +79,7 @@ internal static class LastCopies
         int[] rejected =
         [
             .. causes.Where(cause => cause.Kind == FaultKind.ReplicationBroken && HasSeenRestart(facts, cause))
-                .SelectMany(cause => cause.Affected).Intersect(running).Except(refused.SelectMany(same => same))
+                .SelectMany(cause => cause.Affected).Intersect(running).Except(alone)
                 .Where(member => !HasStartedEmpty(facts, member)),
         ];
         if (rejected.Length > 0)
@@ -113,6 +104,31 @@ internal static class LastCopies
             or LogEventKind.ReplicaConnected)
         is { Kind: LogEventKind.Started } start && facts.Restarts.Contains(start);
 
+    private static IEnumerable<string> DescribeWithoutPrimary(LogFacts facts, List<int> alone, EndState state)
+    {
+        var moves = alone.Select(member => ShardChanges.FindUnfinished(facts, member, facts.End)).OfType<LogEvent>()
+            .ToList();
+        foreach (var move in moves)
+        {
+            yield return ShardChanges.DescribeWaiting(facts, move);
+        }
+
+        var refused = alone.Except(moves.Select(move => move.Author))
+            .ToLookup(member => HasStartedEmpty(facts, member));
+        if (refused.Contains(false))
+        {
+            yield return DescribeWaiting(facts, [.. refused[false]], state);
+        }
+
+        if (refused.Contains(true))
+        {
+            yield return $"No known line shows that {facts.NamesOf([.. refused[true]])} got keys after starting. Do "
+                + "not promote such a replica: the files of its primary may be the only copy of the shard, and would "
+                + "be replaced when that one returns. Copy them, and start the primary. If it only hangs, wake it "
+                + "instead: its memory can have more. Force a failover only if both are lost.";
+        }
+    }
+
     // While commands are refused, the steps of the incident tell when to start the primary.
     private static string DescribeWaiting(LogFacts facts, List<int> replicas, EndState state)
     {
@@ -120,8 +136,8 @@ internal static class LastCopies
             : " The logs do not rule out that it is empty: check INFO keyspace before you promote it.";
         var hasOtherSteps = state.MayLackMembers || NewerSnapshots.Describe(facts, state).Any();
         var wait = hasOtherSteps ? "" : " Unless the files of the primary are the newer copy, start it only after a "
-            + "failover. If it has ended and none comes within a minute, wake or start its other replicas, if it has "
-            + "any, and run CLUSTER FAILOVER FORCE on the one that got writes last.";
+            + "failover. If it has ended and none comes within a minute, run CLUSTER FAILOVER FORCE on the replica "
+            + "that got writes last. That can be one that is stopped or frozen; wake no older one before.";
         return $"{facts.NamesOf(replicas)} {Risk} Before you start the primary, {Rescue}{doubt}{wait}";
     }
 

@@ -255,8 +255,13 @@ internal static class LoneLeaders
                 + "start empty.";
     }
 
-    private static bool IsRecovery(LogFacts facts, LogEvent alone) => facts.Log.Side.Of(LogEventKind.PeersRecovered)
-        .Any(found => found.Author == alone.Author && (alone.At - found.At).Duration() <= Starting);
+    // A recovered server can follow another leader at first, and elect itself only when that one fails.
+    private static bool IsRecovery(LogFacts facts, LogEvent alone)
+    {
+        var start = facts.By(alone.Author, TimeSpan.MinValue, alone.At).LastOf(one => one.Kind == LogEventKind.Started);
+        return facts.Log.Side.Of(LogEventKind.PeersRecovered).Any(found => found.Author == alone.Author
+            && ((alone.At - found.At).Duration() <= Starting || (start?.At - found.At)?.Duration() <= Moment));
+    }
 
     // One that ran through a recovery does not start or join again, but the new leader can have replicated to it.
     private static bool IsAwaySince(LogFacts facts, int server, TimeSpan at) =>
@@ -280,7 +285,7 @@ internal static class LoneLeaders
 
     // The first server of a new cluster can elect itself too, and then adds the others.
     private static IEnumerable<LogEvent> FindElections(LogFacts facts) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
-        .TakeLast(MaxElections).Where(alone => FindOthers(facts, alone).Length > 1)
+        .TakeLast(MaxElections).Where(alone => FindOthers(facts, alone).Length > 1 && !IsLastVoter(facts, alone))
         .Where(alone => !(FindAddition(facts, alone)?.At - alone.At <= Starting) || HasRival(facts, alone)
             || IsOverturned(facts, alone) || FindDeposal(facts, alone) is not null);
 
@@ -310,15 +315,16 @@ internal static class LoneLeaders
 
     private static IEnumerable<LogEvent> FindLasting(LogFacts facts) => FindElections(facts).LatestFirst()
         .DistinctBy(alone => alone.Author)
-        .Where(alone => FindEnd(facts, alone) is null && !HaveAllLeft(facts, alone))
+        .Where(alone => FindEnd(facts, alone) is null)
         .Where(alone => (HasRival(facts, alone) ? FindMerge(facts, alone) : FindAddition(facts, alone)) is null);
 
-    // A server that leaves stores its own removal, so it does not count itself when it returns. A failed one does.
-    private static bool HaveAllLeft(LogFacts facts, LogEvent alone) => FindOthers(facts, alone).All(server =>
-        facts.By(server, TimeSpan.MinValue, alone.At).LastOf(found => found.Subject == server
-            && found.Kind is LogEventKind.Left or LogEventKind.Started) is { Kind: LogEventKind.Left } leave
-        && RaftMembers.FindTimesOutside(facts, server)
-            .Any(time => (time.From - leave.At).Duration() <= Starting / 2 && time.To >= alone.At));
+    // Raft has removed the others one by one, so it is the same cluster, and they cannot elect a second leader.
+    private static bool IsLastVoter(LogFacts facts, LogEvent alone) =>
+        facts.Log.Side.Of(LogEventKind.VoterRemoved).LastOf(found => found.At < alone.At) is { Number: 1 } removal
+        && RaftMembers.Has(facts, removal, alone.Author)
+        && !facts.Log.Side.Of(LogEventKind.PeersRecovered).Any(found => found.At < alone.At)
+        && !facts.By(alone.Author, removal.At, alone.At)
+            .Any(found => found is { Kind: LogEventKind.Started, Number: <= 1 });
 
     // Servers of another data center have their own leader, and share only the second pool.
     private static int[] FindOthers(LogFacts facts, LogEvent alone) =>

@@ -279,6 +279,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     {
         var byAge = facts.Log.RaftTimeouts.Where(found => facts.End - found.At <= 2 * MaxElection
                 && running.Contains(found.Author) && running.Contains(found.Subject))
+            .Where(found => !MovedMembers.IsOutdated(facts, found))
             .ToLookup(found => MovedMembers.IsOfOldAddress(facts, found));
         var timeouts = byAge[false].ToList();
         int[] moved = [.. byAge[true].Where(found => MovedMembers.IsUnknownTo(facts, found.Author, found.Subject))

@@ -29,6 +29,13 @@ internal static class MovedMembers
     public static bool IsOfOldAddress(LogFacts facts, LogEvent found) => found.Address >= 0
         && facts.MemberMoves.TryGetValue(found.Subject, out var move) && HostOf(facts, found) == move.OldHost;
 
+    /// <summary>Returns whether the author of a line has since accepted another address for its subject.</summary>
+    /// <remarks>That needs no log with the start at the new address.</remarks>
+    public static bool IsOutdated(LogFacts facts, LogEvent found) => found.Address >= 0
+        && facts.By(found.Author, found.At, facts.End).LastOf(join => join.Subject == found.Subject
+            && join is { Kind: LogEventKind.Joined, IsSecondPool: false, Address: >= 0 }) is { } accepted
+        && HostOf(facts, accepted) != HostOf(facts, found);
+
     /// <summary>Returns whether the last word of a log on a moved member is about its old address.</summary>
     public static bool IsUnknownTo(LogFacts facts, int author, int member) =>
         facts.By(author).LastOf(found => found.Subject == member && IsListing(found)) is not { } last

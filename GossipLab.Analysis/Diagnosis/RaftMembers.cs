@@ -16,16 +16,20 @@ internal static class RaftMembers
     /// <summary>Returns whether a removal leaves Raft without a server, and with only voters that are known.</summary>
     public static bool Lack(LogFacts facts, LogEvent removal, int server)
     {
-        if (removal.Line < 0)
-        {
-            return false;
-        }
-
-        var text = facts.Log.Texts[removal.Line];
-        var listed = facts.AllServers.SelectMany(HostsOf).Distinct()
-            .Where(host => text.Contains($":{host}:", StringComparison.Ordinal)).ToList();
-        return listed.Count == removal.Number && !listed.Intersect(HostsOf(server)).Any();
-
-        IEnumerable<string> HostsOf(int member) => facts.Log.Members[member].Addresses.Select(LogAddress.Host);
+        var listed = FindHosts(facts, removal);
+        return removal.Line >= 0 && listed.Count == removal.Number && !listed.Intersect(HostsOf(facts, server)).Any();
     }
+
+    /// <summary>Returns whether a server is among those that remain after a removal.</summary>
+    public static bool Has(LogFacts facts, LogEvent removal, int server) =>
+        FindHosts(facts, removal).Intersect(HostsOf(facts, server)).Any();
+
+    private static List<string> FindHosts(LogFacts facts, LogEvent removal) => removal.Line < 0 ? [] :
+    [
+        .. facts.AllServers.SelectMany(server => HostsOf(facts, server)).Distinct()
+            .Where(host => facts.Log.Texts[removal.Line].Contains($":{host}:", StringComparison.Ordinal)),
+    ];
+
+    private static IEnumerable<string> HostsOf(LogFacts facts, int member) =>
+        facts.Log.Members[member].Addresses.Select(LogAddress.Host);
 }

@@ -133,6 +133,11 @@ internal static class SecondPool
         .By(problem.Author, problem.At - After, problem.At + Before)
         .Any(found => found is { Kind: LogEventKind.SendRefused, IsSecondPool: false });
 
+    // Nothing shows that a server ran before a log that begins with its start.
+    private static bool IsBeforeFirstStart(LogFacts facts, LogEvent problem) =>
+        facts.Log.Members[problem.Subject].First is { } first && first > problem.At
+        && facts.Next(problem.Subject, LogEventKind.Started, TimeSpan.MinValue)?.At <= first + Moment;
+
     private static bool Covers(LogFacts facts, int member, TimeSpan at) =>
         facts.Log.Members[member].First <= at - Before && facts.Log.Members[member].Last >= at;
 
@@ -180,8 +185,10 @@ internal static class SecondPool
         problems.RemoveAll(found => IsListedInFirst(facts, found));
         problems.RemoveAll(found => IsRemovedAfterUnseenFailure(facts, found));
         problems.RemoveAll(found => IsUnmetInFirst(facts, found));
+        problems.RemoveAll(found => IsBeforeFirstStart(facts, found));
         problems.RemoveAll(found => IsOfOldName(facts, found));
         problems.RemoveAll(found => StallsInBoth(facts, found));
+        problems.RemoveAll(found => LacksUdpInBoth(facts, found));
         problems.RemoveAll(found => HasTroubleInFirst(facts, found.Author, found.At)
             || HasTroubleInFirst(facts, found.Subject, found.At));
 
@@ -236,6 +243,13 @@ internal static class SecondPool
         && facts.Within(problem.At - After, problem.At + After).Any(found =>
             found is { Kind: LogEventKind.ConnectionSilent, IsSync: true, IsSecondPool: false }
             && (found.Concerns(problem.Author) || found.Concerns(problem.Subject)));
+
+    // In a large first pool, two servers seldom probe each other. So clients show that one of them gets no UDP.
+    private static bool LacksUdpInBoth(LogFacts facts, LogEvent problem) =>
+        problem.Kind == LogEventKind.OnlyTcpAnswered
+        && facts.Within(problem.At - Before, problem.At + Before).Where(found =>
+            found is { Kind: LogEventKind.OnlyTcpAnswered, IsSecondPool: false }
+            && (found.Concerns(problem.Author) || found.Concerns(problem.Subject))).Skip(MinProblems - 1).Any();
 
     // Pings that arrive at an agent with another name show that the port is open.
     private static bool IsOfOldName(LogFacts facts, LogEvent problem) => facts

@@ -9,10 +9,34 @@ internal static class ShardChanges
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns the first attempt of a winner to reach such a new primary; null if there is none.</summary>
-    public static LogEvent? FindUnfinished(LogFacts facts, LogEvent won)
+    public static LogEvent? FindUnfinished(LogFacts facts, LogEvent won) => FindUnfinished(
+        facts, facts.By(won.Author, TimeSpan.MinValue, won.At).LatestFirst().SkipWhile(found => found != won).Skip(1));
+
+    /// <summary>Returns that attempt of a replica which has no copy of its new primary at a time; or null.</summary>
+    public static LogEvent? FindUnfinished(LogFacts facts, int replica, TimeSpan at) =>
+        FindUnfinished(facts, facts.By(replica, TimeSpan.MinValue, at).LatestFirst());
+
+    /// <summary>Returns the warning for such a replica, whose primary is down.</summary>
+    /// <remarks>With Redis 8.8.0 it had the highest offset and 493 keys, and its takeover lost all 531.</remarks>
+    public static string DescribeWaiting(LogFacts facts, LogEvent change)
     {
-        var run = facts.By(won.Author, TimeSpan.MinValue, won.At).LatestFirst().SkipWhile(found => found != won).Skip(1)
-            .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Promoted)).ToList();
+        var name = facts.AuthorOf(change);
+        return $"Do not promote {name}: it has followed {NameOfPrimary(facts, change)} only since "
+            + $"{facts.TimeOf(change.At)}, and has not finished its copy. Any keys and any offset that it shows are "
+            + $"those of its former shard. Keep {name} stopped until the shard has a primary again: it can take over "
+            + "by itself. Copy the data files of the primary and of its other replicas, also stopped ones.";
+    }
+
+    private static string NameOfPrimary(LogFacts facts, LogEvent attempt)
+    {
+        var address = facts.AddressOf(attempt);
+        return facts.Addresses.NodeAt(address) is { } node ? facts.NameOf(node) : address;
+    }
+
+    private static LogEvent? FindUnfinished(LogFacts facts, IEnumerable<LogEvent> latestFirst)
+    {
+        var run = latestFirst.TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Promoted))
+            .ToList();
         var since = run.TakeWhile(found => found.Kind != LogEventKind.Synchronized).ToList();
         var old = run.Skip(since.Count).FirstOf(IsAttempt)?.Address;
         if (since.FirstOf(IsAttempt) is not { } last || last.Address == old || facts.Log.IsFiltered)
@@ -33,14 +57,20 @@ internal static class ShardChanges
         }
 
         var name = facts.NameOf(won.Author);
-        var address = facts.AddressOf(change);
-        var primary = facts.Addresses.NodeAt(address) is { } node ? facts.NameOf(node) : address;
-        var served = CopyRequests.FindServed(facts, won.Author, won.At);
-        var fate = served is { } copy
-            ? $"The node that copied {name} at {facts.TimeOf(copy.At)} has dropped its own. Check INFO keyspace, and "
-                + "keep backups from being overwritten."
-            : $"{primary} may have them only in memory, and drops them when it returns. Before you wake or start it, "
-                + $"copy its files, and block its way to the client port of {name}; then run SAVE there.";
+        var primary = NameOfPrimary(facts, change);
+        var served = CopyRequests.IsOldPrimaryAway(facts, won)
+            ? null : CopyRequests.FindServed(facts, won.Author, won.At);
+        var check = "Check INFO keyspace, and keep backups from being overwritten.";
+        var fate = (served, StaleReplicas.FindCopyOfPrimary(facts, won)) switch
+        {
+            (null, _) => $"{primary} drops its own when it returns, and so does a replica of it that is away: first "
+                + $"copy the data files of each. If {primary} only hangs, block its way to the client port of {name}, "
+                + "wake it, and run SAVE there.",
+            (_, { } own) =>
+                $"{facts.AuthorOf(own)} dropped its own when it copied {name} at {facts.TimeOf(own.At)}. {check}",
+            ({ } copy, null) => $"A node copied {name} at {facts.TimeOf(copy.At)}. If that was not {primary}, copy the "
+                + $"data files of {primary} at once: it drops its keys with its own copy. {check}",
+        };
         return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)} without the keys "
             + $"of that shard. It had followed {primary} only since {facts.TimeOf(change.At)}, and had not finished "
             + $"its copy. {fate}") { Extent = LossExtent.PerhapsAll, HasRescue = served is null };

@@ -98,7 +98,10 @@ internal static class ShardRepairs
         }
 
         var withoutMajority = unheard is null || HasMajorityAgain(facts, unheard) ? null : unheard;
-        var blocking = withoutMajority ?? ends.FindLast(cause => cause.Members.Any(IsUnreplacedPrimary))
+        var ofPrimary = ends.FindLast(cause => cause.Members.Any(IsUnreplacedPrimary));
+        var isOfReplicas = withoutMajority?.Members.All(member => StaleReplicas.FindPrimary(facts, member, facts.End)
+            is not null) == true;
+        var blocking = (isOfReplicas ? ofPrimary : null) ?? withoutMajority ?? ofPrimary
             ?? ends.FindLast(cause => !cause.Members.All(HasPresentPrimary));
         if (blocking is null)
         {

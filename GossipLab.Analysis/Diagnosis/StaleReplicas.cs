@@ -42,7 +42,19 @@ internal static class StaleReplicas
         where primary.Kind != Absence.StillFlagged
         where MayHaveRunWithout(facts, primary, replica) && !HasSuccessor(facts, primary)
         let mayHang = primary.Kind != Absence.Left && !HasEnded(causes, primary.Member)
-        select DescribeAway(facts.NameOf(replica.Member), facts.NameOf(primary.Member), mayHang)).Take(MaxTold);
+        let running = FindRunningReplicas(facts, state, primary.Member)
+            .FindAll(other => HasWritesUntil(facts, other, replica.Since.At - MaxSpread))
+        select running.Count > 0
+            ? DescribeOlder(facts.NameOf(replica.Member), facts.NameOf(primary.Member), facts.NamesOf(running))
+            : DescribeAway(facts.NameOf(replica.Member), facts.NameOf(primary.Member), mayHang)).Take(MaxTold);
+
+    /// <summary>Returns the replicas of a primary that run, and that have got keys since their start.</summary>
+    public static List<int> FindRunningReplicas(LogFacts facts, EndState state, int primary) =>
+    [
+        .. facts.Authors.Except(state.Absent.Select(one => one.Member)).Where(member =>
+            FindPrimary(facts, member, facts.End) == primary && LastCopies.HasGotKeys(facts, member)
+            && ShardChanges.FindUnfinished(facts, member, facts.End) is null).Order(),
+    ];
 
     /// <summary>Adds to the advice for a replaced primary that is down what its start does to its files.</summary>
     public static LikelyCause WithRescue(LogFacts facts, LikelyCause incident, EndState state)
@@ -56,7 +68,7 @@ internal static class StaleReplicas
             : "If their last writes matter, copy the data files before they run again: they can then drop those that "
                 + "their successors did not get.";
         var isLossless = ReplicaCauses.IsHandover(facts, incident);
-        return !isReplaced || isLossless || DataLosses.IsWarnedOf(facts, incident.From)
+        return !isReplaced || isLossless || DataLosses.HasRescue(facts, incident.From)
             ? incident : incident with { Advice = AdviceSteps.Join(rescue, incident.Advice) };
     }
 
@@ -106,6 +118,24 @@ internal static class StaleReplicas
         where state.MayLackMembers || LostService.HasNoSequel(facts, primary)
         where !HasSuccessor(facts, primary) && ReplicaCauses.IsPrimary(facts, primary.Member)
         select (replica.Member, primary.Member)).Take(MaxTold);
+
+    // A kill leaves only an old snapshot, and a replication is given up only long after it has stalled.
+    private static bool HasWritesUntil(LogFacts facts, int replica, TimeSpan time)
+    {
+        var sinceCopy = facts.By(replica).LatestFirst().TakeWhile(found => found.Kind != LogEventKind.Synchronized)
+            .ToList();
+        var end = sinceCopy.LastOf(found => found.Kind is LogEventKind.PrimaryLost or LogEventKind.Stopped);
+        var stalled = end is { Kind: LogEventKind.PrimaryLost } loss && ReplicationPeers.IsDropped(facts.Log, loss)
+            ? ReplicationTimeout : TimeSpan.Zero;
+        return !(end?.At - stalled < time)
+            && !sinceCopy.Exists(found => found.Kind == LogEventKind.Started && facts.Starts.IsAfterCrash(found));
+    }
+
+    // With Valkey 9.1.0, one that was woken only to run SAVE took over, and the other replica dropped 332 keys.
+    private static string DescribeOlder(string replica, string primary, string others) =>
+        $"{replica}, a replica of {primary}, may lack writes that are on {others}. It can take over as soon as it is "
+        + $"back, and the others then drop them. Copy its data files, but do not wake or reconnect {replica} until the "
+        + $"shard has a primary again, unless INFO keyspace shows no keys on {others}.";
 
     private static string DescribeAway(string replica, string primary, bool mayHang)
     {
@@ -187,6 +217,12 @@ internal static class StaleReplicas
             return null;
         }
 
+        if (FindMissedTakeover(facts, won) is { } missedTakeover)
+        {
+            return Warn(facts, won, $"had got no copy from {facts.AuthorOf(missedTakeover)}, which had been its "
+                + $"primary since {facts.TimeOf(missedTakeover.At)}", "took writes");
+        }
+
         if (FindOwnAbsence(facts, won) is { } away)
         {
             var missed = facts.TimeOf(away.From);
@@ -228,6 +264,16 @@ internal static class StaleReplicas
         && ReplacedPrimaries.FindWrites(facts, loss.Author, won) is not null
             ? Warn(facts, won, $"{facts.NameOf(loss.Author)} had run without it from {facts.TimeOf(loss.At)} on")
             : null;
+
+    // A replica that was away during one failover can win the next before it has reached the first winner.
+    private static LogEvent? FindMissedTakeover(LogFacts facts, LogEvent won) =>
+        FindReplaced(facts, won) is { } primary
+        && facts.By(primary, TimeSpan.MinValue, won.At).LastOf(one => one.Kind == LogEventKind.Promoted) is { } first
+        && facts.Log.Members[won.Author].First <= first.At && !facts.Log.IsFiltered
+        && !facts.By(won.Author, first.At, won.At)
+            .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started)
+        && facts.OutagesOf(won.Author).Any(own => own.Contains(first.At))
+        && ReplacedPrimaries.FindWrites(facts, primary, won) is not null ? first : null;
 
     private static bool WasCutOffWithPrimary(LogFacts facts, LogOutage away)
     {
@@ -292,8 +338,8 @@ internal static class StaleReplicas
             + $"{LogFacts.Duration(flag.At - miss.At)} before the majority did");
     }
 
-    // Only a whole copy replaces the keys of the old primary.
-    private static LogEvent? FindCopyOfPrimary(LogFacts facts, LogEvent won) => facts.Within(won.At, facts.End)
+    /// <summary>Returns the whole copy with which a former primary has dropped its keys after a takeover.</summary>
+    public static LogEvent? FindCopyOfPrimary(LogFacts facts, LogEvent won) => facts.Within(won.At, facts.End)
         .Where(found => found.Kind == LogEventKind.Synchronized).DistinctBy(copy => copy.Author)
         .FirstOf(copy => copy.Line >= 0
             && facts.Log.Program.IsPartialResync?.Invoke(facts.Log.Texts[copy.Line]) == false
@@ -309,8 +355,9 @@ internal static class StaleReplicas
     private static DataWarning Warn(LogFacts facts, LogEvent won, string reason, string condition = "still took writes")
     {
         var name = facts.NameOf(won.Author);
-        var waiting = CopyRequests.FindWaiting(facts, won.Author, won.At);
-        var connection = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At);
+        var isAway = CopyRequests.IsOldPrimaryAway(facts, won);
+        var waiting = isAway ? null : CopyRequests.FindWaiting(facts, won.Author, won.At);
+        var connection = isAway ? null : facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At);
         var writes = connection switch
         {
             { } request when waiting is not null => $"only it has them. A node asked {name} for a copy at "

@@ -71,7 +71,7 @@ internal static class StateRemarks
         .. Rescues(NewerSnapshots.Describe(facts, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
-        .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts))),
+        .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts, state))),
         .. Rescues(LoneLeaders.FindCautions(facts, causes)),
         .. Warnings(LoneLeaders.DescribeWithoutOthers(facts, state)),
         .. Warnings(LoneLeaders.DescribeFailedRecovery(facts)),

@@ -24,10 +24,19 @@ internal sealed record Succession(int Old, LogEvent Won)
         select new Succession(old.Member, won)).Take(MaxTold);
 
     /// <summary>Returns a note that says which of the two has the later writes.</summary>
-    public string Describe(LogFacts facts)
+    public string Describe(LogFacts facts, EndState state)
     {
         var name = facts.AuthorOf(Won);
         var old = facts.NameOf(Old);
+
+        // With Valkey 9.1.0, the start of the successor from its snapshot cost the 558 keys that its replica had.
+        if (StaleReplicas.FindRunningReplicas(facts, state, Won.Author) is [_, ..] replicas)
+        {
+            return $"{name} had replaced {old} at {facts.TimeOf(Won.At)}, so {old} lacks the later writes, and returns "
+                + $"only as a replica. These writes can be only in the memory of {facts.NamesOf(replicas)}: run SAVE "
+                + $"there, and copy the data files of the whole shard, before you start {name} or {old}.";
+        }
+
         var snapshot = FindNewerSnapshot(facts) is not { } save ? ""
             : $"{old} saved a snapshot at {facts.TimeOf(save.At)}, and no known line shows a later one of {name}. "
                 + $"{AdviseOnSnapshot(facts)} ";

@@ -186,7 +186,7 @@ internal static class TotalOutages
             {
                 Basis = TimeBasis.Exact,
                 Text = $"{names} were all shut down for {LogFacts.AtLeast(back - from)}, from "
-                    + $"{facts.TimeOf(from)} on, and {again}. Unless other members ran, the cluster was unavailable."
+                    + $"{facts.TimeOf(from)} on, and {again}. {DescribeOthers(facts, members, from)}"
                     + DescribeTimeWithoutPrimary(facts, starts, from),
             };
         }
@@ -200,6 +200,16 @@ internal static class TotalOutages
             Text = $"{names} {again}. No log shows a running member just before the first start, so all may have "
                 + $"{guess}.",
         };
+    }
+
+    // Members that were not started again can have outlived those that were.
+    private static string DescribeOthers(LogFacts facts, int[] restarted, TimeSpan from)
+    {
+        int[] later = [.. facts.Authors.Except(restarted).Where(one => facts.Log.Members[one].Last > from + Starting)];
+        return later.Max(one => facts.Log.Members[one].Last) is not { } last
+            ? "Unless other members ran, the cluster was unavailable."
+            : $"{facts.NamesOf([.. later.Order()])} ran on, the last until {facts.TimeOf(last)}. From then on, the "
+                + "cluster was unavailable, unless members without a log ran.";
     }
 
     // Replicas that start first serve no writes, and do not take over.

@@ -189,6 +189,10 @@ internal static class UnreachedVoters
         var advice = (others, areSilent) switch
         {
             ([], _) => $"Check the route and the firewall rules between {names}, for the port in the quoted lines.",
+            (_, false) when ends is [var leader] && RaftServers.Leads(facts, leader)
+                && timeouts.TrueForAll(found => found.Author == leader) =>
+                $"Look first whether {facts.NamesOf(others)} run, and whether their port is open for TCP. {names} "
+                    + "dials them because it leads, and it reaches other servers.",
             (_, true) => $"The logs of {facts.NamesOf(others)} end before that: look first whether they run. If "
                 + $"so, look at the network and the firewall of {names}, which all these connections have in common.",
             _ => $"Look first at the network and the firewall of {names}, which all these connections have in "

@@ -1,0 +1,71 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Shards with two replicas each. Recorded with Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class SecondReplicaTests
+{
+    // Another node copied n4. The start of n7 then destroyed 80 acknowledged keys.
+    [Fact]
+    public void A_replica_that_has_missed_a_failover_lacks_the_writes_of_its_winner()
+    {
+        var rescue = Assert.Single(Of("valkey-replica-misses-one-failover-and-wins-the-next").Rescues);
+
+        Assert.Contains("n4 took over at 23:20:32, but had got no copy from n7", rescue);
+        Assert.Contains("Copy its files before it runs again", rescue);
+    }
+
+    // Their snapshots had the last 209 keys of the shard.
+    [Fact]
+    public void The_files_of_stopped_replicas_are_copied_if_their_shard_has_changed_its_primary() => Assert.StartsWith(
+        "Before you start n4 and n7, copy their data folders.",
+        Of("valkey-migrated-replica-takes-over-while-two-are-stopped").OngoingFirst[0].Steps[0]);
+
+    [Fact]
+    public void A_copy_to_another_replica_does_not_show_that_the_old_primary_has_dropped_its_keys() => Assert.Contains(
+        "If that was not n1, copy the data files of n1 at once",
+        Assert.Single(Of("valkey-migrated-replica-takes-over-while-two-are-stopped").DataWarnings));
+
+    // It had the highest offset and 493 keys, all of its former shard.
+    [Fact]
+    public void A_replica_that_has_migrated_is_no_copy_of_its_new_shard_until_it_has_synchronized()
+    {
+        var rescues = Of("redis-migrated-replica-waits-without-its-copy").Rescues;
+
+        Assert.StartsWith("Do not promote n6: it has followed n1 only since 23:17:16", rescues[0]);
+        Assert.StartsWith("n5 and n8 may have the only copy", rescues[1]);
+    }
+
+    // Woken only to run SAVE, n7 took over, and n4 dropped 332 keys.
+    [Fact]
+    public void A_frozen_replica_stays_frozen_while_a_newer_one_runs() => Assert.Contains(
+        Of("valkey-frozen-replica-is-older-than-the-running-one").Rescues,
+        rescue => rescue.Contains("do not wake or reconnect n7", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_frozen_replica_is_woken_if_the_running_one_had_stopped_before_it() => Assert.Contains(
+        Of("valkey-running-replica-is-older-than-the-frozen-one").Rescues,
+        rescue => rescue.Contains("run SAVE on n6 if it answers", StringComparison.Ordinal));
+
+    // The start of n5 from its snapshot cost 558 keys.
+    [Fact]
+    public void A_killed_successor_is_not_started_first_while_its_replica_runs()
+    {
+        var rescues = Of("valkey-two-machines-fail-one-after-the-other").Rescues;
+
+        Assert.Contains("only in the memory of n9", rescues[^1]);
+        Assert.All(rescues, rescue => Assert.DoesNotContain("back first", rescue));
+    }
+
+    [Fact]
+    public void The_steps_to_repair_a_shard_stand_under_the_incident_of_its_primary() => Assert.StartsWith(
+        "n2 and n5 stopped",
+        Assert.Single(
+            Of("valkey-two-machines-fail-one-after-the-other").Incidents,
+            one => one.Advice.Contains("TAKEOVER", StringComparison.Ordinal)).Title);
+
+    [Fact]
+    public void The_shutdown_of_all_replicas_is_no_outage_while_their_primaries_run() => Assert.Contains(
+        Of("valkey-replicas-shut-down-before-their-primaries").Interruptions,
+        one => one.Text.Contains("n1, n2 and n3 ran on, the last until 20:34:55.", StringComparison.Ordinal));
+}
