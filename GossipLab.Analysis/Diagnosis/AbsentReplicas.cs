@@ -14,14 +14,15 @@ internal static class AbsentReplicas
             .. state.Absent.Where(one => one.Kind == Absence.Down && incident.Affected.Contains(one.Member))
                 .Select(one => one.Member).Where(member => HasLostPrimary(facts, state, member)).Order(),
         ];
-        if (replicas.Length == 0 || !DestructiveRepairs.IsOpen(incident) || DestructiveRepairs.HasOwnRescue(incident))
+        if (replicas.Length == 0 || incident.Kind == FaultKind.FailoverBlocked || !DestructiveRepairs.IsOpen(incident)
+            || DestructiveRepairs.HasOwnRescue(incident))
         {
             return incident;
         }
 
         var folders = replicas.Length == 1 ? "its data folder" : "their data folders";
-        var step = $"Before you start {facts.NamesOf(replicas)}, copy {folders}. The shard has lost or changed its "
-            + "primary, so that can be the last copy of some keys, which a replica drops as it connects.";
+        var step = $"Before you start {facts.NamesOf(replicas)}, copy {folders}. The primary is missing, has restarted "
+            + "or was replaced, so that can be the last copy of some keys, which a replica drops as it connects.";
         return incident with { Advice = AdviceSteps.Join(step, incident.Advice) };
     }
 

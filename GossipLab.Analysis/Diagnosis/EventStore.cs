@@ -94,8 +94,8 @@ internal sealed class EventStore
         ref var series = ref CollectionsMarshal.GetValueRefOrAddDefault(
             _series, (found.Kind, found.Author, found.Subject), out _);
 
-        // Only its text tells the winner of an election, or the voters that remain after a removal.
-        if (found.Kind is not (LogEventKind.LeaderElected or LogEventKind.VoterRemoved)
+        // Only its text tells the winner of an election, the voters after a removal, or the age of a snapshot.
+        if (found.Kind is not (LogEventKind.LeaderElected or LogEventKind.VoterRemoved or LogEventKind.Loading)
             && (found.At - series?.Last)?.Duration() < TextInterval)
         {
             return -1;

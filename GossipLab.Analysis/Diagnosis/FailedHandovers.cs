@@ -147,7 +147,8 @@ internal static class FailedHandovers
             .LastOf(found => found != won && found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
         var loss = facts.Within(met?.At + Moment ?? won.At - ProblemPeriod.Pause, won.At - Moment)
             .FirstOf(found => found.Kind == LogEventKind.ReplicaLost && found.Author != won.Author
-                && facts.Addresses.Of(won.Author) == facts.AddressOf(found));
+                && facts.Addresses.Of(won.Author) == facts.AddressOf(found)
+                && (StaleReplicas.FindReplaced(facts, won) ?? found.Author) == found.Author);
         return met?.Kind == LogEventKind.Started ? null : loss;
     }
 

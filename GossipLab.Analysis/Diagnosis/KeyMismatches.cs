@@ -67,7 +67,7 @@ internal static class KeyMismatches
         }
 
         var member = FindOutsider(facts, refused);
-        var own = refused.FindAll(found => found.Concerns(member));
+        var own = WithoutLaterPeers(facts, member, refused.FindAll(found => found.Concerns(member)));
         var lastLines = own.LatestFirst().DistinctBy(found => PeerOf(member, found)).ToList();
         var peers = lastLines.Select(found => PeerOf(member, found)).ToHashSet();
         var isRefused = own.Exists(found => found.Subject == member);
@@ -123,6 +123,21 @@ internal static class KeyMismatches
             .Where(senders => senders.Any()).DefaultIfEmpty([]);
         var common = received.Aggregate((earlier, later) => [.. earlier.Intersect(later)]);
         return [.. common.Distinct().Where(sender => log.Members[sender].IsAddress)];
+    }
+
+    // A member that has got the key of the others meets those that still have its old one. They are the outsiders then.
+    private static List<LogEvent> WithoutLaterPeers(LogFacts facts, int member, List<LogEvent> lines)
+    {
+        if (facts.Next(member, LogEventKind.Started, lines[0].At + Moment) is not { } restart)
+        {
+            return lines;
+        }
+
+        var peers = lines.Where(found => found.At < restart.At - Moment).Select(found => PeerOf(member, found))
+            .ToHashSet();
+        var isAccepted = facts.About(member, restart.At - Moment, restart.At + MaxRetry).Any(found =>
+            found is { Kind: LogEventKind.Joined, IsSecondPool: false } && peers.Contains(found.Author));
+        return isAccepted ? lines.FindAll(found => peers.Contains(PeerOf(member, found))) : lines;
     }
 
     // Both sides report the mismatch. The member that differs from most others before any of them restarts is named.

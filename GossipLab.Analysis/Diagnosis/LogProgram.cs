@@ -73,6 +73,9 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// <summary>Tells whether a line about a finished synchronization shows that the replica kept its data.</summary>
     internal Func<string, bool>? IsPartialResync { get; init; }
 
+    /// <summary>Returns the age of a snapshot from a line about the start of its load; null if it has none.</summary>
+    internal Func<string, TimeSpan?>? SnapshotAge { get; init; }
+
     /// <summary>Returns whether a line says that its author follows a node that has taken its slots.</summary>
     internal Func<string, bool>? IsDemotion { get; init; }
 

@@ -45,7 +45,8 @@ internal static class ReplacedServers
             // While several servers are replaced, the number is even in between.
             if (newcomer is { } successor && changes.FirstOf(found => found.At >= successor.At
                 && found.At >= removal?.At && found.Number >= RaftServers.UsualMinimum && found.Number % 2 == 1)
-                is { } change)
+                is { } change
+                && !leaves.Exists(other => IsLossBeside(facts, other, successor, change)))
             {
                 newcomers.Remove(successor);
                 replacements.Add(new Replacement(leave.Subject, successor.Subject, change.At));
@@ -75,10 +76,14 @@ internal static class ReplacedServers
 
         var successors = facts.NamesOf(own.ConvertAll(one => one.Successor));
         var pruning = string.Concat(own.Select(one => RenamedAgents.AdvisePruning(facts, one)));
+        var hasGrownFirst = own.TrueForAll(one => facts.Log.Side.Of(LogEventKind.VoterAdded)
+            .Any(added => added.Subject == one.Successor && added.At < incident.Period.From));
+        var growth = !hasGrownFirst ? "" : $" But {successors} had a vote before: if the cluster was meant to grow, "
+            + $"start {facts.NamesOf(incident.Members)} again.";
         return incident with
         {
             Title = $"{incident.Title} Raft then had {successors} in place of {facts.NamesOf(incident.Members)}.",
-            Advice = $"A server that was replaced need not be started again.{pruning}",
+            Advice = $"A server that was replaced need not be started again.{growth}{pruning}",
             Period = incident.Period with { Until = own.Max(one => one.At), MayEndEarlier = false },
         };
     }
@@ -112,6 +117,12 @@ internal static class ReplacedServers
             && changes.Exists(change => change.Kind == LogEventKind.VoterAdded && change.Subject == server
                 && change.Number >= RaftServers.UsualMinimum && change.Number % 2 == 1);
     }
+
+    // A cluster that has grown, and then loses a server by a crash, has an odd number again after any further loss.
+    private static bool IsLossBeside(LogFacts facts, LogEvent leave, LogEvent added, LogEvent change) =>
+        leave.At > added.At && leave.At <= change.At && leave.Subject != added.Subject
+        && !CanReplace(facts, added, leave) && facts.Log.Members[leave.Subject].HasLog
+        && !facts.Log.Side.Of(LogEventKind.VoterAdded).Any(found => found.At > leave.At && found.At <= change.At);
 
     // A server that came with the old one, or before its crash, was meant to run beside it.
     private static bool CanReplace(LogFacts facts, LogEvent added, LogEvent leave)

@@ -127,7 +127,8 @@ internal static class ReplicaCauses
             _ => "it had been without a connection to its primary for too long, or had never had one",
         };
         var end = facts.Next(member, LogEventKind.Available, own[^1].At)
-            ?? facts.By(member, own[^1].At, facts.End).FirstOf(IsEndOfLinkFault);
+            ?? facts.By(member, own[^1].At, facts.End).FirstOf(IsEndOfLinkFault)
+            ?? ShardMembers.FindNextPrimary(facts, own[^1]);
         var name = facts.NameOf(member);
         var title = $"{name} did not take over from its primary: {reason}.";
         if (facts.Next(member, LogEventKind.Promoted, own[^1].At) is { } won && !(won.At > end?.At + Moment))
@@ -143,7 +144,8 @@ internal static class ReplicaCauses
         }
         else
         {
-            title += FailedHandovers.DescribeLaterCandidacy(facts, end.Value);
+            title += end.Value.Author == member ? FailedHandovers.DescribeLaterCandidacy(facts, end.Value)
+                : $" {facts.AuthorOf(end.Value)} served the shard from {facts.TimeOf(end.Value.At)} on.";
         }
 
         var flags = facts.AllOutages.Where(one => one.From <= own[0].At).ToList();
@@ -321,7 +323,7 @@ internal static class ReplicaCauses
     /// <summary>Returns whether each shutdown of an incident came with a failover, as by SHUTDOWN FAILOVER.</summary>
     public static bool IsHandover(LogFacts facts, LikelyCause cause) => cause.Kind == FaultKind.Shutdown
         && cause.Members.All(member => facts.By(member, cause.Period.From, cause.Period.Until ?? facts.End)
-            .FirstOf(found => found.Kind == LogEventKind.Stopped) is { } stop
+            .FirstOf(found => found.Kind == LogEventKind.Stopped) is { } stop && facts.IsOfReplica(stop) != true
             && (facts.Within(stop.At, stop.At + Moment / 2).Any(found => IsGrantedRequest(facts, found))
                 || HasHandedOverUnseen(facts, stop)));
 

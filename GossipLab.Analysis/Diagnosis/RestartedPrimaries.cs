@@ -57,6 +57,14 @@ internal static class RestartedPrimaries
                 + $"snapshot, and went on as primary. {writes}");
         }
 
+        var exchanged = runs.Where(run => !copied.Contains(run) && MayHaveSavedAll(facts, run))
+            .Where(run => LoadOf(facts, run) != LogEventKind.AppendFileLoaded)
+            .Select(run => ExchangedSnapshots.Describe(facts, run[0])).OfType<DataWarning>();
+        foreach (var warning in exchanged.TakeLast(MaxTold))
+        {
+            yield return warning;
+        }
+
         var others = starts.Except(runs.Select(run => run[0])).Select(start => RunOf(facts, start));
         foreach (var warning in others.SelectMany(run => DescribeRestartedSuccessor(facts, run)).TakeLast(MaxTold))
         {

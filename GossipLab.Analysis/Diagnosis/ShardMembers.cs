@@ -14,6 +14,24 @@ public sealed record ShardMember(int Member, string Role, string State, TimeSpan
 /// <summary>Lists who is a primary and who follows whom. Each node is the only source for its own role.</summary>
 internal static class ShardMembers
 {
+    /// <summary>Returns the line with which another node next serves the shard of the author of a line.</summary>
+    /// <remarks>That is the takeover by another replica of its primary, or the return of that primary.</remarks>
+    public static LogEvent? FindNextPrimary(LogFacts facts, LogEvent line)
+    {
+        var address = FollowedBefore(line);
+        var primary = StaleReplicas.FindPrimary(facts, line.Author, line.At);
+        return facts.Within(line.At, facts.End).FirstOf(found => found.Kind switch
+        {
+            LogEventKind.Promoted => found.Author != line.Author && address >= 0 && FollowedBefore(found) == address,
+            LogEventKind.Available => found.Author == primary && StaleReplicas.IsOfPrimary(facts, found)
+                && facts.By(found.Author, line.At, found.At).Any(one => one.Kind == LogEventKind.Started),
+            _ => false,
+        });
+
+        int? FollowedBefore(LogEvent own) => facts.By(own.Author, TimeSpan.MinValue, own.At)
+            .LastOf(found => found.Kind == LogEventKind.Following)?.Address;
+    }
+
     /// <summary>The role or the state of a node for which no line tells it.</summary>
     public const string Unknown = "unknown";
 

@@ -26,9 +26,20 @@ internal static class SharedIds
     public static Explanation ExplainBystander(LogFacts facts, int member, List<LogEvent> lines)
     {
         var name = facts.NameOf(member);
+
+        // An agent that restarts also tries the members that it knew.
+        var last = facts.About(member).LastOf(found => found.Author != member && !found.IsSecondPool
+            && (found.IsFailure || found.Kind is LogEventKind.Joined or LogEventKind.Left));
+        var own = facts.By(member).LastOf(found => found.Kind == LogEventKind.Started
+            || (found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Subject != member
+                && facts.Servers.Contains(found.Subject)));
+        var isListed = last?.Kind == LogEventKind.Joined && own?.Kind == LogEventKind.Joined;
         var cause = new LikelyCause(FaultKind.Rejected, [member])
         {
-            Title = $"{name} cannot join, because two other members have the same node id.",
+            Title = isListed
+                ? $"The joins of {name} fail, because two other members are listed with the same node id. It has met "
+                    + "the cluster in another way, and is listed as alive."
+                : $"{name} cannot join, because two other members have the same node id.",
             Advice = $"Keep the id of {name}. Of the two members in the quoted lines, give the later one an id of its "
                 + $"own: {NewId}",
             IsStated = true,

@@ -23,6 +23,7 @@ internal static class TlsFailures
     /// <summary>Returns a sentence if such errors go on until the end of the logs; otherwise null.</summary>
     public static string? DescribeLasting(LogFacts facts, IEnumerable<LikelyCause> causes) => causes
         .Where(cause => cause.Kind == FaultKind.TlsMismatch && facts.End - cause.To <= MaxPause / 3)
+        .Where(cause => !cause.Members.All(member => IsNonMember(facts, member)))
         .Select(cause => $"Connections to {(IsOfReplicas(facts) ? "primaries" : "servers")} still failed because of "
             + $"TLS at {facts.TimeOf(cause.To)}.")
         .FirstOrDefault();
@@ -40,12 +41,21 @@ internal static class TlsFailures
     private static bool IsOfReplicas(LogFacts facts) => !facts.Log.Program.ReportsProbes;
 
     private static IEnumerable<List<LogEvent>> FindPeriods(LogFacts facts) =>
-        LogFacts.Split(facts.Log.TlsErrors, MaxPause).Where(errors => errors.Count >= MinErrors);
+        FindPeriodsOfMembers(facts).Concat(FindPeriodsOfOthers(facts)).OrderBy(errors => errors[0].At);
 
-    // If each log has its address, a further one can be that of a scanner, or of "gossiplab watch".
-    private static List<LogEvent> WithoutNonMembers(LogFacts facts, List<LogEvent> errors) =>
-        facts.Authors.All(author => facts.Log.Members[author].Addresses.Count > 0)
-        && errors.FindAll(found => !facts.Log.Members[found.Subject].IsAddress) is [_, ..] own ? own : errors;
+    private static IEnumerable<List<LogEvent>> FindPeriodsOfMembers(LogFacts facts) => LogFacts
+        .Split(facts.Log.TlsErrors.Where(found => !IsNonMember(facts, found.Subject)), MaxPause)
+        .Where(errors => errors.Count >= MinErrors);
+
+    // "gossiplab watch --once" leaves one line in each log. An agent behind NAT goes on.
+    private static IEnumerable<List<LogEvent>> FindPeriodsOfOthers(LogFacts facts) => LogFacts
+        .Split(facts.Log.TlsErrors.Where(found => IsNonMember(facts, found.Subject)), MaxPause)
+        .Where(errors => errors.CountBy(found => (found.Author, found.Subject)).Any(pair => pair.Value > MinErrors));
+
+    // If each log has its address, a further one can be that of a scanner.
+    private static bool IsNonMember(LogFacts facts, int member) =>
+        !IsOfReplicas(facts) && facts.Log.Members[member].IsAddress
+        && facts.Authors.All(author => facts.Log.Members[author].Addresses.Count > 0);
 
     // A log without its start need not have the address of its author.
     private static string DescribeSame(LogFacts facts, int[] members) =>
@@ -67,23 +77,38 @@ internal static class TlsFailures
             facts.Servers.Contains(found.Author) && facts.Servers.Contains(found.Subject);
     }
 
+    private static (int[] Members, string Title) DescribeEnds(LogFacts facts, List<LogEvent> errors)
+    {
+        if (IsOfReplicas(facts))
+        {
+            int[] replicas = [.. errors.Select(found => found.Author).Distinct().Order()];
+            return (replicas, $"The replication of {facts.NamesOf(replicas)} failed because of TLS. The cluster bus "
+                + "can fail for the same reason, without a line.");
+        }
+
+        if (IsNonMember(facts, errors[0].Subject))
+        {
+            int[] senders = [.. errors.Select(found => found.Subject).Distinct().Order()];
+            return (senders, $"Connections from {facts.NamesOf(senders)} failed because of TLS. No member has such an "
+                + "address: it can be a scanner, \"gossiplab watch\", or an agent behind NAT.");
+        }
+
+        var members = RaftPort.FindEnds(errors);
+        var between = members is [_] ? $"{facts.NamesOf(members)} and other members" : facts.NamesOf(members);
+        return (members, $"Connections between {between} failed because of TLS. Requests and Raft need them, but the "
+            + $"gossip does not.{DescribeSame(facts, members)}{DescribeLatest(facts, errors, members)}");
+    }
+
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> errors)
     {
-        var members = IsOfReplicas(facts)
-            ? [.. errors.Select(found => found.Author).Distinct().Order()]
-            : RaftPort.FindEnds(WithoutNonMembers(facts, errors));
+        var (members, title) = DescribeEnds(facts, errors);
         var scanner = IsOfReplicas(facts) ? "" : " An address that is no member's can be a scanner.";
-        var between = members is [_] ? $"{facts.NamesOf(members)} and other members" : facts.NamesOf(members);
 
         // A connection that succeeds leaves no line, and the errors also stop when a member ends.
         var last = errors[^1].At;
         return new LikelyCause(FaultKind.TlsMismatch, members)
         {
-            Title = IsOfReplicas(facts)
-                ? $"The replication of {facts.NamesOf(members)} failed because of TLS. The cluster bus can fail for "
-                    + "the same reason, without a line."
-                : $"Connections between {between} failed because of TLS. Requests and Raft need them, but the gossip "
-                    + $"does not.{DescribeSame(facts, members)}{DescribeLatest(facts, errors, members)}",
+            Title = title,
             Advice = "The quoted lines have the reason. Compare the settings for TLS at both ends, and check the "
                 + $"authority, names and dates of their certificates.{scanner}",
             IsStated = true,

@@ -202,14 +202,22 @@ internal static class TotalOutages
         };
     }
 
-    // Members that were not started again can have outlived those that were.
+    // Members that were not started again can have outlived those that were, or can run on without a line.
     private static string DescribeOthers(LogFacts facts, int[] restarted, TimeSpan from)
     {
-        int[] later = [.. facts.Authors.Except(restarted).Where(one => facts.Log.Members[one].Last > from + Starting)];
+        int[] others = [.. facts.Authors.Except(restarted).Order()];
+        var quiet = Array.FindAll(others, one => OwnLines.FindFinalShutdown(facts, one) is null
+            && facts.Log.Members[one].First < from && !facts.OutagesOf(one).Any(outage => outage.IsOpen));
+        if (quiet.Length > 0)
+        {
+            return $"No known line shows an end of {facts.NamesOf(quiet)}, so the rest of the cluster may have run.";
+        }
+
+        var later = Array.FindAll(others, one => facts.Log.Members[one].Last > from + Starting);
         return later.Max(one => facts.Log.Members[one].Last) is not { } last
             ? "Unless other members ran, the cluster was unavailable."
-            : $"{facts.NamesOf([.. later.Order()])} ran on, the last until {facts.TimeOf(last)}. From then on, the "
-                + "cluster was unavailable, unless members without a log ran.";
+            : $"{facts.NamesOf(later)} ran on, the last until {facts.TimeOf(last)}. From then on, the cluster was "
+                + "unavailable, unless members without a log ran.";
     }
 
     // Replicas that start first serve no writes, and do not take over.
@@ -225,7 +233,9 @@ internal static class TotalOutages
         var last = primaries[^1];
         var rest = last.At - first.At <= Starting || HasFailover(last) ? ""
             : $" The last primary, {facts.AuthorOf(last)}, was away for {LogFacts.AtLeast(last.At - from)}.";
-        return $" Only replicas ran until {facts.TimeOf(first.At)}, so writes failed for "
+        var (who, writes) = starts.Count < facts.Authors.Count
+            ? ("Of those that restarted, only", "writes to their slots") : ("Only", "writes");
+        return $" {who} replicas ran until {facts.TimeOf(first.At)}, so {writes} failed for "
             + $"{LogFacts.AtLeast(first.At - from)}.{rest}";
 
         bool HasFailover(LogEvent start) => facts.Within(from, start.At).Any(one => one.Kind == LogEventKind.Promoted);

@@ -8,6 +8,7 @@ namespace GossipLab.Analysis.Programs.Redis;
 /// <summary>The lines of Redis 7 and 8 and of Valkey, at the default log level.</summary>
 internal static class RedisLog
 {
+    private const string BeforeAge = "RDB age ";
     private const int IdLetters = 40;
     private const int MaxProcessDigits = 10;
     private const int MaxDigitsInContainer = 2;
@@ -97,6 +98,7 @@ internal static class RedisLog
                 IsReturnOfReplica = line => line.Contains("replica is reachable again", StringComparison.Ordinal),
                 EpochOfVote = ReadEpochOfVote,
                 IsDemotion = line => line.Contains("Reconfiguring myself as a replica", StringComparison.Ordinal),
+                SnapshotAge = ReadAge,
                 IsPartialResync = line => line.Contains("Partial Resynchronization", StringComparison.Ordinal),
                 Advice = Advice,
             },
@@ -234,6 +236,7 @@ internal static class RedisLog
             OfAuthor("sync: Finished with success", LogEventKind.Synchronized),
             OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
             OfAuthor("Loading RDB produced by", LogEventKind.Loading),
+            OfAuthor(BeforeAge, LogEventKind.Loading),
             OfAuthor("Done loading RDB, keys loaded: 0,", LogEventKind.LoadedNothing),
             OfAuthor("Done loading RDB, keys loaded: ", LogEventKind.LoadedKeys),
             OfAuthor("Running mode=standalone", LogEventKind.Standalone),
@@ -319,6 +322,11 @@ internal static class RedisLog
 
     private static LogMessage ReadPort(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         message with { Address = after.IndexOfAnyExceptInRange('0', '9') is >= 0 and var end ? after[..end] : after };
+
+    // "RDB age 19 seconds", counted from the start of the save.
+    private static TimeSpan? ReadAge(string line) =>
+        line.Split(BeforeAge) is [_, var rest] && int.TryParse(rest.Split(' ')[0], out var seconds)
+            ? TimeSpan.FromSeconds(seconds) : null;
 
     // A child that saves the data writes the same report.
     private static LogMessage ReadCrash(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

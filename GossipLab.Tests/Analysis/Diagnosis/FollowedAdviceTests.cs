@@ -113,9 +113,12 @@ public sealed class FollowedAdviceTests
     public void A_planned_leave_is_not_blamed_for_a_later_crash_of_the_leader() => Assert.StartsWith("The leader n2",
         Of("consul-leader-crashes-during-a-leave").Causes.Single(one => one.Kind == FaultKind.Shutdown).Advice);
 
+    // The restore drops what the emptied shard had taken since.
     [Fact]
-    public void The_warning_about_lost_data_tells_that_keys_were_loaded_later() => Assert.Contains(
-        "n1 at 09:44:28 loaded keys again", Assert.Single(Of("redis-shard-is-restored-from-a-file").DataWarnings));
+    public void The_warning_about_lost_data_tells_that_keys_were_loaded_later() => Assert.Collection(
+        Of("redis-shard-is-restored-from-a-file").DataWarnings,
+        ofWipe => Assert.Contains("n1 at 09:44:28 loaded keys again", ofWipe),
+        ofRestore => Assert.Contains("n5 started at 09:44:15 from a snapshot of about 09:43:46", ofRestore));
 
     [Fact]
     public void Failovers_after_a_swap_of_addresses_were_needless_and_not_late() => Assert.Equal(

@@ -41,4 +41,34 @@ public sealed class RemainingVoterTests
     [InlineData("consul-tails-of-a-zone-without-udp")]
     public void The_WAN_pool_has_no_incident_for_a_fault_of_the_whole_server(string recording) =>
         Assert.DoesNotContain(Of(recording).Incidents, one => one.Kind == FaultKind.SecondPool);
+
+    // It had grown from three servers to five. Then n2 crashed, and n3 was stopped by mistake.
+    [Fact]
+    public void A_grown_cluster_that_is_back_at_three_voters_after_a_crash_has_replaced_nobody() =>
+        Assert.DoesNotContain("replaced", Of("consul-grown-cluster-loses-two-servers").State!.Headline);
+
+    [Fact]
+    public void A_server_that_has_got_the_new_key_is_not_blamed_for_a_client_with_the_old_one() => Assert.Equal(
+        "n6 has another encryption key or label than n1, n2 and n3.",
+        Of("consul-server-gets-the-new-key-before-a-client").OngoingFirst[0].Title);
+
+    [Fact]
+    public void A_server_that_has_met_its_old_peers_is_a_member_although_its_joins_fail() => Assert.Contains(
+        Of("consul-server-rejoins-while-two-clones-are-listed").Incidents,
+        one => one.Title.StartsWith("The joins of n3 fail", StringComparison.Ordinal));
+
+    [Fact]
+    public void One_question_of_watch_is_no_fault_of_TLS() =>
+        Assert.Empty(Of("consul-watch-asks-a-healthy-cluster-with-tls").Incidents);
+
+    // The members last failed at 23:47:12, and watch asked at 23:47:54.
+    [Fact]
+    public void Questions_of_watch_do_not_prolong_a_fault_of_TLS()
+    {
+        var diagnosis = Of("consul-watch-asks-after-a-repair-of-tls");
+
+        var ofMembers = Assert.Single(diagnosis.Incidents,
+            one => one.Title.StartsWith("Connections between", StringComparison.Ordinal));
+        Assert.Contains("last seen at 23:47:12", diagnosis.Describe(ofMembers));
+    }
 }

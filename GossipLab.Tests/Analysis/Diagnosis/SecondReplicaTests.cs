@@ -1,4 +1,5 @@
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+using static System.StringComparison;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
@@ -40,12 +41,12 @@ public sealed class SecondReplicaTests
     [Fact]
     public void A_frozen_replica_stays_frozen_while_a_newer_one_runs() => Assert.Contains(
         Of("valkey-frozen-replica-is-older-than-the-running-one").Rescues,
-        rescue => rescue.Contains("do not wake or reconnect n7", StringComparison.Ordinal));
+        rescue => rescue.Contains("do not wake or reconnect n7", Ordinal));
 
     [Fact]
     public void A_frozen_replica_is_woken_if_the_running_one_had_stopped_before_it() => Assert.Contains(
         Of("valkey-running-replica-is-older-than-the-frozen-one").Rescues,
-        rescue => rescue.Contains("run SAVE on n6 if it answers", StringComparison.Ordinal));
+        rescue => rescue.Contains("run SAVE on n6 if it answers", Ordinal));
 
     // The start of n5 from its snapshot cost 558 keys.
     [Fact]
@@ -62,10 +63,45 @@ public sealed class SecondReplicaTests
         "n2 and n5 stopped",
         Assert.Single(
             Of("valkey-two-machines-fail-one-after-the-other").Incidents,
-            one => one.Advice.Contains("TAKEOVER", StringComparison.Ordinal)).Title);
+            one => one.Advice.Contains("TAKEOVER", Ordinal)).Title);
 
     [Fact]
     public void The_shutdown_of_all_replicas_is_no_outage_while_their_primaries_run() => Assert.Contains(
         Of("valkey-replicas-shut-down-before-their-primaries").Interruptions,
-        one => one.Text.Contains("n1, n2 and n3 ran on, the last until 20:34:55.", StringComparison.Ordinal));
+        one => one.Text.Contains("n1, n2 and n3 ran on, the last until 20:34:55.", Ordinal));
+
+    // A forced failover on n4 then raised the missing keys from 30 to 1,091.
+    [Fact]
+    public void A_replica_needs_no_forced_failover_once_another_has_taken_over()
+    {
+        var incidents = Of("valkey-other-replica-takes-over-from-a-blocked-one").Incidents;
+
+        Assert.Contains(incidents, one => one.Title.EndsWith("n7 served the shard from 23:50:33 on.", Ordinal));
+        Assert.All(incidents, one => Assert.DoesNotContain("FORCE", one.Advice));
+    }
+
+    [Fact]
+    public void The_shutdown_of_a_replica_has_requested_no_failover() => Assert.Contains(
+        "A replica serves no slots", Of("valkey-replica-stops-during-a-planned-failover").OngoingFirst[0].Advice);
+
+    // n6 had followed n8 for 89 s.
+    [Fact]
+    public void A_winner_lacks_no_writes_of_a_primary_that_it_had_left() => Assert.All(
+        Of("redis-takeover-from-the-successor-of-a-cut-off-primary").DataWarnings,
+        warning => Assert.DoesNotContain("had run without it", warning));
+
+    [Fact]
+    public void The_restart_of_one_shard_is_no_outage_of_all_members()
+    {
+        var effect = Of("redis-one-shard-restarts-with-its-replicas-first").Interruptions[^1].Text;
+
+        Assert.Contains("so the rest of the cluster may have run", effect);
+        Assert.Contains("so writes to their slots failed", effect);
+    }
+
+    // It had saved 353 keys, and loaded 73. Its stopped replicas still had all.
+    [Fact]
+    public void A_primary_that_returns_with_an_older_snapshot_than_it_saved_has_lost_writes() => Assert.StartsWith(
+        "Data may be lost: n1 started at 23:48:02 from a snapshot of about 23:47:43, although it had saved a newer one",
+        Assert.Single(Of("redis-primary-returns-with-an-old-volume").Rescues));
 }
