@@ -1,12 +1,34 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// A replica that has ended keeps the keys of that time in its files, whatever its shard loses afterward. With Valkey
-/// 9.1.0, the start of two such replicas overwrote the last 209 keys of a shard.
+/// Warns of the return of a replica that has been away. It can replace a primary that has newer keys, or drop keys that
+/// its shard has lost since. Seen with Redis 8.8.0 and Valkey 9.1.0.
 /// </summary>
 internal static class AbsentReplicas
 {
-    /// <summary>Adds the step to copy these files to an incident, unless the primary has run on unchanged.</summary>
+    private const int MaxTold = 3;
+
+    // Nodes that are cut off together are flagged within this time of each other.
+    private static readonly TimeSpan MaxSpread = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns a warning for each one whose primary runs, but is flagged too.</summary>
+    /// <remarks>Bringing back the replica first cost 189, 222 and 37 keys in three runs.</remarks>
+    public static IEnumerable<string> DescribeOrder(LogFacts facts, List<LikelyCause> causes, EndState state) => (
+        from replica in state.Absent
+        where replica.Kind is Absence.Down or Absence.Unreached or Absence.ListedAsFailed
+        where !StaleReplicas.HasEnded(causes, replica.Member)
+        from primary in state.Absent
+        where primary.Member == StaleReplicas.FindPrimary(facts, replica.Member, facts.End)
+        where primary.Kind is Absence.Unreached or Absence.StillFlagged
+        where primary.Since.At - replica.Since.At > MaxSpread && !StaleReplicas.HasSuccessor(facts, primary)
+
+        // After a restart without its last keys, the replica can be the better copy.
+        where RestartedPrimaries.FindLatest(facts)
+            .All(start => start.Author != primary.Member || start.At < replica.Since.At - MaxSpread)
+        select DescribeOrder(facts.NameOf(replica.Member), facts.NameOf(primary.Member), primary.Kind)).Take(MaxTold);
+
+    /// <summary>Adds to an incident the step to copy its files, unless the primary has run on unchanged.</summary>
+    /// <remarks>The start of two stopped replicas overwrote the last 209 keys of a shard.</remarks>
     public static LikelyCause WithRescue(LogFacts facts, LikelyCause incident, EndState state)
     {
         int[] replicas =
@@ -24,6 +46,15 @@ internal static class AbsentReplicas
         var step = $"Before you start {facts.NamesOf(replicas)}, copy {folders}. The primary is missing, has restarted "
             + "or was replaced, so that can be the last copy of some keys, which a replica drops as it connects.";
         return incident with { Advice = AdviceSteps.Join(step, incident.Advice) };
+    }
+
+    private static string DescribeOrder(string replica, string primary, Absence absence)
+    {
+        var repair = absence == Absence.Unreached ? $"Repair the way to {primary} first. " : "";
+        return $"{replica}, a replica of {primary}, was missed before it, and may lack its last writes. It can take "
+            + $"over as soon as it is back, and {primary} then drops them. Copy the data files of {primary}, run SAVE "
+            + $"there, and keep that file too. {repair}Bring {replica} back only when CLUSTER NODES on the other "
+            + $"primaries no longer flags {primary} as failed.";
     }
 
     private static bool HasLostPrimary(LogFacts facts, EndState state, int replica) =>

@@ -75,7 +75,8 @@ internal sealed class IncidentSearch(LogFacts facts)
             .GroupBy(outage => outage.Member).OrderByDescending(outages => outages.Any(outage => outage.IsOpen))
             .ThenBy(outages => (facts.End - outages.Last().End).Ticks / ProblemPeriod.Pause.Ticks)
             .SelectMany(outages => Divide([.. outages]))
-            .Take(MaxUnexplained).Select(outages => OwnLines.Amend(facts, Describe(outages))).Concat(ofAccusers)
+            .Take(MaxUnexplained).Select(outages => OwnLines.Amend(facts, Describe(outages)))
+            .Select(incident => KeyMismatches.WithAccusers(facts, causes, incident)).Concat(ofAccusers)
             .Concat(ofMany.TakeLast(MaxUnexplained));
     }
 
@@ -156,9 +157,10 @@ internal sealed class IncidentSearch(LogFacts facts)
         return start == 0 ? [outages] : [outages[start..], outages[..start]];
     }
 
-    // A scanner causes the same lines, but no failure of the member at its address, and no leave without a return.
+    // A scanner causes the same lines, but no failure of a member or of its joins, and no leave without a return.
     private bool IsFailureByKey(LikelyCause cause) => cause.Kind == FaultKind.KeyMismatch
         && (cause.Outages.Any(outage => outage.IsFailed && cause.Members.Contains(outage.Member))
+            || cause.Problems.Any(found => found.IsJoin && cause.Members.Contains(found.Author))
             || cause.Members.Any(member => facts.About(member, TimeSpan.MinValue, cause.From)
                 .LastOf(found => found.Kind is LogEventKind.Joined or LogEventKind.Left)?.Kind == LogEventKind.Left));
 

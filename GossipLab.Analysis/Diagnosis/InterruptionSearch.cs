@@ -305,7 +305,7 @@ internal static class InterruptionSearch
         {
             { Until: { } until } when LoneLeaders.HasElectedItself(facts.Log, all) =>
                 $", then elected itself at {facts.TimeOf(until)}.",
-            { Until: { } until } => $", then found one by {facts.TimeOf(until)}.",
+            { Until: { } until } => $", then learned of one by {facts.TimeOf(until)}.",
             { IsOngoing: true } => ". No known line tells of a new one, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}.",
             _ when same[^1].LaterElection is { } later => $". {facts.NameOf(later.Author)} knew a new one at "

@@ -38,6 +38,26 @@ internal static class KeyMismatches
         };
     }
 
+    /// <summary>Explains a failure without a cause that only members with another key have reported.</summary>
+    public static LikelyCause WithAccusers(LogFacts facts, List<LikelyCause> causes, LikelyCause incident)
+    {
+        if (incident.Outages is not [var outage])
+        {
+            return incident;
+        }
+
+        var outsiders = causes.Where(cause => cause.Kind == FaultKind.KeyMismatch)
+            .Where(cause => cause.Period.From <= outage.From && !(cause.Period.Until < outage.From))
+            .SelectMany(cause => cause.Members).ToHashSet();
+        int[] accusers = [.. outage.Listers.Union(outage.Accusers).Order()];
+        return outsiders.Contains(outage.Member) || !outsiders.IsSupersetOf(accusers) ? incident : incident with
+        {
+            Title = $"{facts.NameOf(outage.Member)} was listed as failed only by {facts.NamesOf(accusers)}, which had "
+                + "another key then. So it may be healthy.",
+            Advice = $"Repair the key of {facts.NamesOf(accusers)}, if that is not done yet.",
+        };
+    }
+
     /// <summary>Ties the lines about a sender to the member whose joins fail at the same times.</summary>
     /// <remarks>The receivers name only an address, and a log without its start does not tell its own.</remarks>
     public static ClusterLog TieSenders(ClusterLog log)

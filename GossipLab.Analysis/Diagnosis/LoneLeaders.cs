@@ -132,6 +132,16 @@ internal static class LoneLeaders
         && servers.All(server => IsAwaySince(facts, server, line.At))
             ? $"Do not just start {facts.NamesOf(servers)} with the old data: {facts.AuthorOf(line)} has taken new "
                 + "peers from peers.json. A server that was not in that file has to start with an empty data folder."
+            : AdviseAfterNewList(facts, servers, down);
+
+    // A tail can lack the line about peers.json. The new list of voters is then the first entry of Raft.
+    private static string? AdviseAfterNewList(LogFacts facts, IReadOnlyList<int> servers, int[] down) =>
+        facts.Log.Side.Of(LogEventKind.ElectedAlone) is [.., var alone] && !down.Contains(alone.Author)
+        && facts.Restarts.LastOf(one => one.Author == alone.Author && one.At <= alone.At) is { Number: 1 }
+        && FindEnd(facts, alone) is null && servers.All(server => IsAwaySince(facts, server, alone.At))
+            ? $"Do not just start {facts.NamesOf(servers)} with the old data: {facts.AuthorOf(alone)} has begun anew "
+                + "as the only voter, after a recovery with peers.json or in bootstrap mode. Copy the data folders, "
+                + "and ask again with whole logs."
             : null;
 
     /// <summary>Returns whether a server leads alone since an election after a time. A tail can lack why.</summary>

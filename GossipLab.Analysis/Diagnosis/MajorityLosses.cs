@@ -222,6 +222,7 @@ internal static class MajorityLosses
                    .Where(found => found.Kind == LogEventKind.Unavailable).Take(MaxStarts)
                where ((refusal.At - turn.At).Duration() <= Moment && IsFirstNews(turn)) || EndsWithFlag(refusal, turn)
                where ListsAsFailed(written.Of(refusal.Author, TimeSpan.MinValue, refusal.At), turn.Subject)
+               where !WinsOnlyAfter(refusal, turn)
                select refusal,
             .. refusals.Where(IsForReturn),
         ];
@@ -231,6 +232,9 @@ internal static class MajorityLosses
             .Any(clear => clear.Kind == LogEventKind.Joined && EndsWithFlag(refusal, clear)
                 && written.Of(clear.Subject, refusal.At - Moment, refusal.At)
                     .Any(found => found.Kind == LogEventKind.Resumed));
+
+        bool WinsOnlyAfter(LogEvent refusal, LogEvent turn) => written
+            .Of(turn.Subject, refusal.At + Moment, turn.At + Moment).Any(found => found.Kind == LogEventKind.Promoted);
 
         bool IsFirstNews(LogEvent turn) => forced.Exists(won => won.Author == turn.Subject && turn == turns
             .FirstOf(other => other.Subject == won.Author && other.At >= won.At));

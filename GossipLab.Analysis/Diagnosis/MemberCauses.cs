@@ -138,7 +138,7 @@ internal static class MemberCauses
             {
                 _ when former is not null => "If its new name is a mistake, start it under the old one. Otherwise "
                     + "delete the file node-id in its data folder. Another agent with the new name needs no change.",
-                LogEventKind.SameId => SharedIds.Advise(facts, member),
+                LogEventKind.SameId => SharedIds.Advise(facts, exclusion),
                 _ => "Give it the data center of the cluster, or the contacts of its own data center.",
             },
             IsStated = true,

@@ -8,6 +8,7 @@ internal static class ReservedNames
 {
     private const int MaxAgents = 8;
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Applying = TimeSpan.FromSeconds(5);
 
@@ -69,8 +70,13 @@ internal static class ReservedNames
         var told = own.Select(found => found.Subject).ToHashSet();
         told.UnionWith(own.DistinctBy(found => found.Subject).Select(found => FindOwner(facts, found)).OfType<int>());
         return own.Concat(facts.Log.Side.Of(LogEventKind.NameRefused).Where(found => !told.Contains(found.Subject)
-            && !IsRepeated(facts, found) && !IsAppliedAlone(facts, found)));
+            && !IsRepeated(facts, found) && !IsAppliedAlone(facts, found) && !IsInBurst(facts, found)));
     }
+
+    // The attempts of an agent are seconds apart. A server that catches up applies them within milliseconds.
+    private static bool IsInBurst(LogFacts facts, LogEvent refusal) => EventIndex
+        .Within(facts.Log.Side.Of(LogEventKind.NameRefused), refusal.At - Burst, refusal.At + Burst)
+        .Where(found => found.Author == refusal.Author).CountBy(found => found.Subject).Any(same => same.Value > 1);
 
     // A majority applies a new entry within a moment. A server that catches up applies old ones alone.
     private static bool IsAppliedAlone(LogFacts facts, LogEvent refusal) =>

@@ -19,8 +19,22 @@ internal static class SharedIds
             .Contains($"'{facts.NameOf(line.Author)}'", StringComparison.Ordinal));
 
     /// <summary>Returns how to repair a member that is rejected for its id.</summary>
-    public static string Advise(LogFacts facts, int member) =>
-        $"Give {facts.NameOf(member)} an id of its own: {NewId} If it had the id first, do that to its copy instead.";
+    public static string Advise(LogFacts facts, Exclusion exclusion)
+    {
+        var member = exclusion.Member;
+        var name = facts.NameOf(member);
+        var repair = $"Give {name} an id of its own: {NewId} If it had the id first, do that to its copy instead.";
+
+        // The leader removed the original. Stopping the copy then left one of two voters, and all writes failed.
+        var hasVote = exclusion.AcceptedAt is null
+            && facts.Log.Side.Of(LogEventKind.VoterAdded)
+                .Any(found => found.Subject == member && found.At >= exclusion.From)
+            && !RaftMembers.FindTimesOutside(facts, member).Any(time => time.To >= facts.End);
+        return !hasVote ? repair : AdviceSteps.Join(
+            $"Raft has given {name} a vote all the same, and can have removed the server with that id for it. Save a "
+            + $"snapshot, and look at \"consul operator raft list-peers\": if {name} is needed for the majority, "
+            + "writes fail during the next step, so do not leave it stopped.", repair);
+    }
 
     /// <summary>Returns the incident of a newcomer that has only such lines.</summary>
     public static Explanation ExplainBystander(LogFacts facts, int member, List<LogEvent> lines)

@@ -67,6 +67,11 @@ internal static class StaleReplicas
                 + "successor did not get."
             : "If their last writes matter, copy the data files before they run again: they can then drop those that "
                 + "their successors did not get.";
+        if (incident is { Kind: FaultKind.StoppedOrHung, Affected.Count: 1 })
+        {
+            rescue += $" {RescueOfHung}.";
+        }
+
         var isLossless = ReplicaCauses.IsHandover(facts, incident);
         return !isReplaced || isLossless || DataLosses.HasRescue(facts, incident.From)
             ? incident : incident with { Advice = AdviceSteps.Join(rescue, incident.Advice) };
@@ -149,7 +154,8 @@ internal static class StaleReplicas
             + "FAILOVER FORCE.";
     }
 
-    private static bool HasEnded(List<LikelyCause> causes, int member) => causes.Exists(cause =>
+    /// <summary>Returns whether an incident states that the process of a member has ended.</summary>
+    public static bool HasEnded(List<LikelyCause> causes, int member) => causes.Exists(cause =>
         cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart
         && cause.IsStated && cause.Affected.Contains(member));
 

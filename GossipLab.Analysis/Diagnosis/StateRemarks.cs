@@ -70,6 +70,7 @@ internal static class StateRemarks
         .. Rescues(EmptyVoters.Describe(facts, state)),
         .. Rescues(NewerSnapshots.Describe(facts, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
+        .. Rescues(AbsentReplicas.DescribeOrder(facts, causes, state)),
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
         .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts, state))),
         .. Rescues(LoneLeaders.FindCautions(facts, causes)),

@@ -56,7 +56,7 @@ public sealed class ExtentOfOutageTests
 
     [Fact]
     public void An_old_election_that_arrives_at_the_end_of_a_cut_is_no_new_leader() => Assert.DoesNotContain(
-        Of("consul-clients-hear-of-an-old-election").Interruptions, one => one.Text.Contains("found one"));
+        Of("consul-clients-hear-of-an-old-election").Interruptions, one => one.Text.Contains("learned of one"));
 
     [Fact]
     public void A_shutdown_is_not_dated_by_an_earlier_removal_from_the_WAN_pool() => Assert.DoesNotContain(

@@ -34,7 +34,7 @@ public sealed class InterruptionTests
         [
             "n5 knew no server at 05:49:38. None is found later, so that seems to be still going on. Requests that "
                 + "need a server fail there, such as writes and lookups without a cache.",
-            "n1 and n3 found no leader at times between 05:47:41 and 05:47:50, then found one by 05:47:50. "
+            "n1 and n3 found no leader at times between 05:47:41 and 05:47:50, then learned of one by 05:47:50. "
                 + "That is their own view, and does not tell when or whether the cluster had none.",
         ],
         TextsOf("situations/consul-3"));

@@ -9,7 +9,7 @@ public sealed class RaftServerTests
     [Fact]
     public void A_follower_without_a_leader_is_told_from_a_cluster_without_one() => Assert.Equal(
         [
-            "srv2 found no leader at times between 15:33:01 and 15:33:39, then found one by 15:33:41. That "
+            "srv2 found no leader at times between 15:33:01 and 15:33:39, then learned of one by 15:33:41. That "
                 + "is its own view, and does not tell when or whether the cluster had none.",
             "The cluster had no leader for at least 5.7 s: srv1, the leader, stepped down at 15:33:35, and srv1 was "
                 + "elected at 15:33:41.",

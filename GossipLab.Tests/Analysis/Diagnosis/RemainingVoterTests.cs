@@ -71,4 +71,31 @@ public sealed class RemainingVoterTests
             one => one.Title.StartsWith("Connections between", StringComparison.Ordinal));
         Assert.Contains("last seen at 23:47:12", diagnosis.Describe(ofMembers));
     }
+
+    // Both clients had been repaired 30 s before the rolling restart.
+    [Fact]
+    public void Refusals_that_a_server_applies_within_milliseconds_are_old_ones() => Assert.DoesNotContain(
+        Of("consul-tails-repeat-old-refusals-of-names").Incidents, one => one.Kind == FaultKind.Rejected);
+
+    // The leader had removed n1 for it. All writes failed when n3 was stopped.
+    [Fact]
+    public void A_server_that_is_rejected_for_its_id_can_be_needed_for_the_majority() => Assert.StartsWith(
+        "Raft has given n3 a vote all the same",
+        Of("consul-server-with-a-copied-id-gets-a-vote").OngoingFirst[0].Steps[0]);
+
+    [Fact]
+    public void A_tail_without_the_line_of_a_recovery_does_not_advise_a_start_with_old_data() => Assert.StartsWith(
+        "Do not just start n2 with the old data",
+        Of("consul-tail-begins-just-after-a-recovery").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void Each_member_with_another_key_is_named_however_few_its_lines_are() => Assert.Equal(
+        ["n5", "n6", "n8"],
+        Of("consul-three-members-miss-a-new-key").Causes.Where(one => one.Kind == FaultKind.KeyMismatch)
+            .Select(one => one.Title[..2]).Order());
+
+    [Fact]
+    public void A_member_that_only_those_with_another_key_miss_may_be_healthy() => Assert.Contains(
+        "n9 was listed as failed only by n5 and n6, which had another key then. So it may be healthy.",
+        Of("consul-three-members-miss-a-new-key").Incidents.Select(one => one.Title));
 }

@@ -98,7 +98,7 @@ public sealed class RepairOrderTests
 
     [Fact]
     public void An_old_election_ends_no_outage_if_the_tail_of_its_winner_begins_later() => Assert.Contains(
-        "then found one by 17:13:55",
+        "then learned of one by 17:13:55",
         Assert.Single(Of("consul-tails-with-an-old-election-before-a-restart").Interruptions).Text);
 
     [Fact]

@@ -105,7 +105,7 @@ public sealed class SequenceOfFaultsTests
 
     [Fact]
     public void One_election_ends_one_interruption() => Assert.StartsWith(
-        "c1 and c5 found no leader at times between 09:12:41 and 09:13:03, then found one",
+        "c1 and c5 found no leader at times between 09:12:41 and 09:13:03, then learned of one",
         Assert.Single(Of("consul-no-leader").Interruptions).Text);
 
     [Fact]

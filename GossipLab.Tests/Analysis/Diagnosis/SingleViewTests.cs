@@ -111,7 +111,7 @@ public sealed class SingleViewTests
     [Fact]
     public void A_report_is_late_if_the_log_of_its_winner_begins_without_a_leader() => Assert.DoesNotContain(
         Of("consul-tails-with-a-late-report-of-an-election").Interruptions,
-        one => one.Text.Contains("found one by 02:24:22"));
+        one => one.Text.Contains("learned of one by 02:24:22"));
 
     // s3 leads from 02:42:27 on. A request through s1 still fails 5 s later, and is its last sign.
     [Fact]
