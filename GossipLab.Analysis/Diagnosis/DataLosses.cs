@@ -289,7 +289,7 @@ internal static class DataLosses
         let next = facts.By(member, loss.At, loss.At + MaxReconnect)
             .FirstOf(found => IsChangeOfData(found) || found.Kind == LogEventKind.Promoted)
         where next?.Kind == LogEventKind.LoadedKeys
-        where !((ShardChanges.FindMove(facts, member)?.After.At - loss.At)?.Duration() <= Moment)
+        where !ShardChanges.IsOfMove(facts, loss)
         let load = next.GetValueOrDefault()
         where !FindSources(facts, load).Any() && !facts.By(member, loss.At - Moment, load.At)
             .Any(found => found.IsFailure || found.Kind == LogEventKind.Mentioned)

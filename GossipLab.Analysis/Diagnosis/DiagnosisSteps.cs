@@ -101,6 +101,7 @@ internal static class DiagnosisSteps
         dated = DeniedVotes.WithAdvice(facts, Reservations.WithKeptSetting(facts, dated));
         dated = NewAddresses.AfterCut(facts, RenamedAgents.WithAdvice(facts, dated));
         dated = KeyMismatches.WithIgnoredKey(facts, MovedMembers.AfterCut(facts, dated));
+        dated = KeyMismatches.WithSecondPool(facts, dated);
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         dated = EmptyVoters.WithOrder(facts, LastingFaultAdvice.Complete(facts, dated, state), state);
         dated = AbsentReplicas.WithRescue(facts, StaleReplicas.WithRescue(facts, dated, state), state);

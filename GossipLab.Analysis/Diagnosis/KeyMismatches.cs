@@ -38,6 +38,33 @@ internal static class KeyMismatches
         };
     }
 
+    /// <summary>Keeps a mismatch open if the second pool still reports it after the first has accepted.</summary>
+    /// <remarks>Each pool has a keyring file of its own.</remarks>
+    public static LikelyCause WithSecondPool(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.KeyMismatch, Members: [var member], Period.Until: { } end })
+        {
+            return cause;
+        }
+
+        var lines = facts.Echoes.Concat(facts.Log.Events).Where(found => found.IsSecondPool && IsMismatch(found)
+            && found.Concerns(member) && found.At > end + Starting && found.At <= end + MaxRetry);
+        if (lines.Max(found => (TimeSpan?)found.At) is not { } last
+            || facts.Restarts.Any(start => start.At > end + Starting && facts.Servers.Contains(start.Author)))
+        {
+            return cause;
+        }
+
+        return cause with
+        {
+            Title = $"{cause.Title} The LAN pool had accepted it by {facts.TimeOf(end)}, but the WAN pool still "
+                + $"reported another key at {facts.TimeOf(last)}.",
+            Advice = "Look at \"consul members -wan\". If a server is missing there, compare the files "
+                + "serf/remote.keyring in the data folders.",
+            Period = cause.Period with { Until = null, LastSeen = last, MayEndEarlier = false },
+        };
+    }
+
     /// <summary>Explains a failure without a cause that only members with another key have reported.</summary>
     public static LikelyCause WithAccusers(LogFacts facts, List<LikelyCause> causes, LikelyCause incident)
     {

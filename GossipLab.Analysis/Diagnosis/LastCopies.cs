@@ -133,7 +133,8 @@ internal static class LastCopies
     private static string DescribeWaiting(LogFacts facts, List<int> replicas, EndState state)
     {
         var doubt = replicas.TrueForAll(member => HasGotKeys(facts, member)) ? ""
-            : " The logs do not rule out that it is empty: check INFO keyspace before you promote it.";
+            : " The logs do not rule out that it is empty: check INFO keyspace before you promote it. It can also have "
+                + "the keys of a former shard: RANDOMKEY has to return one, whose CLUSTER KEYSLOT its primary owns.";
         var hasOtherSteps = state.MayLackMembers || NewerSnapshots.Describe(facts, state).Any();
         var wait = hasOtherSteps ? "" : " Unless the files of the primary are the newer copy, start it only after a "
             + "failover. If it has ended and none comes within a minute, run CLUSTER FAILOVER FORCE on the replica "

@@ -278,6 +278,7 @@ internal static class RaftServers
     {
         var cut = causes.Find(cause => cause.Kind == FaultKind.Partition && cause.Affected.Any(facts.Servers.Contains));
         if (cut is null || facts.Log.IsFiltered || state.Absent.Any(one => one.Kind != Absence.Unreached)
+            || RivalLeaders.Find(facts) is not null
             || facts.Log.Elections.LastOf(IsOfLeader) is not { Kind: LogEventKind.LeadershipAcquired } won)
         {
             return null;

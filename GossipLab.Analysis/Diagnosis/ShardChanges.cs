@@ -87,6 +87,12 @@ internal static class ShardChanges
             ? (attempts[since], attempts[since - 1]) : null;
     }
 
+    /// <summary>Returns whether a replica has closed its connection itself, in order to move.</summary>
+    public static bool IsOfMove(LogFacts facts, LogEvent loss) =>
+        (FindMove(facts, loss.Author)?.After.At - loss.At)?.Duration() <= Moment
+        || EventIndex.Within(facts.Log.Side.Of(LogEventKind.CopyNeeded), loss.At - Moment / 10, loss.At)
+            .Any(line => line.Author == loss.Author);
+
     /// <summary>Returns the primary that a replica has left for another; null if it has not, or is unknown.</summary>
     public static int? FindFormerPrimary(LogFacts facts, int replica) =>
         FindMove(facts, replica) is var (before, _) ? ReplicationPeers.FindFollowed(facts, before) : null;

@@ -74,6 +74,7 @@ internal static class StateRemarks
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
         .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts, state))),
         .. Rescues(LoneLeaders.FindCautions(facts, causes)),
+        .. Rescues(RivalLeaders.Find(facts) is { } rivals ? [rivals.Advise(facts)] : []),
         .. Warnings(LoneLeaders.DescribeWithoutOthers(facts, state)),
         .. Warnings(LoneLeaders.DescribeFailedRecovery(facts)),
         .. Warnings(DeniedVotes.DescribeDenial(facts)),
@@ -352,7 +353,8 @@ internal static class StateRemarks
             yield return loss;
         }
 
-        if (RaftServers.DescribeMissedLeader(facts, causes, state) is { } leader)
+        var rivals = RivalLeaders.Find(facts)?.Describe(facts);
+        if ((rivals ?? RaftServers.DescribeMissedLeader(facts, causes, state)) is { } leader)
         {
             yield return leader;
         }

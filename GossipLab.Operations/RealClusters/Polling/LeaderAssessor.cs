@@ -127,9 +127,13 @@ internal sealed class LeaderAssessor
         _answering.Max(server => server.Peers.Count));
 
     // A new server has no vote while it loads its first snapshot, and its log is empty until then.
-    private bool IsMajorityStalled() =>
-        _stalled.Count(server => server.Answer?.LastIndex > 0) is > 0 and var stalled && _peers.Count > 0
-        && 2 * stalled >= _peers.Count;
+    private bool IsMajorityStalled()
+    {
+        var nonVoters = NonVoters ?? [];
+        var voters = _peers.Except(nonVoters).Count();
+        var stalled = _stalled.Count(server => server.Answer?.LastIndex > 0 && !nonVoters.Contains(server.Address));
+        return stalled > 0 && voters > 0 && 2 * stalled >= voters;
+    }
 
     // A server that returns after a leave gets its vote only after 10 to 20 s. A read replica never gets one.
     private bool AreVotersMissing() => NonVoters is [_, ..] idle

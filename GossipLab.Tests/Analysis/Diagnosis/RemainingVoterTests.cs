@@ -98,4 +98,19 @@ public sealed class RemainingVoterTests
     public void A_member_that_only_those_with_another_key_miss_may_be_healthy() => Assert.Contains(
         "n9 was listed as failed only by n5 and n6, which had another key then. So it may be healthy.",
         Of("consul-three-members-miss-a-new-key").Incidents.Select(one => one.Title));
+
+    // The repair of the network cost the side of n3 its 10 latest keys.
+    [Fact]
+    public void A_recovery_beside_servers_that_still_have_their_quorum_gives_two_clusters()
+    {
+        var diagnosis = Of("consul-two-servers-are-recovered-beside-a-quorum");
+
+        Assert.Contains("n3 and n2 both led as of their last lines.", diagnosis.State!.Headline);
+        Assert.Contains("Before you repair the network, save a snapshot", Assert.Single(diagnosis.Rescues));
+    }
+
+    // Only serf/local.keyring had been deleted.
+    [Fact]
+    public void A_wrong_key_is_not_over_while_the_WAN_pool_reports_it() => Assert.Equal(
+        IncidentStatus.Unknown, Of("consul-rollback-leaves-the-key-of-the-wan-pool").Incidents[0].Period.Status);
 }

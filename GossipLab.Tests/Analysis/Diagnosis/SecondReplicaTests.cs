@@ -104,4 +104,15 @@ public sealed class SecondReplicaTests
     public void A_primary_that_returns_with_an_older_snapshot_than_it_saved_has_lost_writes() => Assert.StartsWith(
         "Data may be lost: n1 started at 23:48:02 from a snapshot of about 23:47:43, although it had saved a newer one",
         Assert.Single(Of("redis-primary-returns-with-an-old-volume").Rescues));
+
+    [Fact]
+    public void A_replica_that_migrates_has_not_lost_its_primary() => Assert.All(
+        Of("redis-replica-migrates-to-a-primary-without-a-log").Notes,
+        note => Assert.DoesNotContain("n8 lost its primary", note));
+
+    // INFO keyspace showed 1,063 keys of the former shard. RANDOMKEY returns none of those in Redis, and one of
+    // another slot in Valkey.
+    [Fact]
+    public void A_replica_whose_copy_is_not_in_the_logs_is_checked_for_the_keys_of_another_shard() => Assert.Contains(
+        "RANDOMKEY has to return one", Of("redis-tails-lack-the-migration-of-a-replica").Rescues[0]);
 }

@@ -123,6 +123,12 @@ public sealed class LeaderVerdictTests
         Assert.Equal(VerdictKind.Healthy, After(1, Stored(14), Stored(14), Stored(14)).Kind);
     }
 
+    // Consul 1.7.3 after a recovery with peers.json: the old servers were back without a vote, and writes worked.
+    [Fact]
+    public void Stalled_servers_without_a_vote_are_no_outage() => Assert.StartsWith(
+        "Unknown: Not all servers store new Raft entries.",
+        Lasting(Stored(13) with { NonVoters = [RpcOf(1), RpcOf(2)] }, Stored(11), Stored(11)));
+
     // Consul 1.7.3, after a start of all servers with empty data folders.
     [Fact]
     public void A_log_that_goes_back_is_a_loss_of_data_for_ten_minutes()
