@@ -52,10 +52,11 @@ internal static class TlsFailures
         .Split(facts.Log.TlsErrors.Where(found => IsNonMember(facts, found.Subject)), MaxPause)
         .Where(errors => errors.CountBy(found => (found.Author, found.Subject)).Any(pair => pair.Value > MinErrors));
 
-    // If each log has its address, a further one can be that of a scanner.
+    // A process that starts lists all members with their addresses. A further one can be that of a scanner.
     private static bool IsNonMember(LogFacts facts, int member) =>
         !IsOfReplicas(facts) && facts.Log.Members[member].IsAddress
-        && facts.Authors.All(author => facts.Log.Members[author].Addresses.Count > 0);
+        && facts.Authors.All(author => facts.Log.Members[author].Addresses.Count > 0)
+        && facts.Authors.Any(author => facts.Next(author, LogEventKind.Started, TimeSpan.MinValue) is not null);
 
     // A log without its start need not have the address of its author.
     private static string DescribeSame(LogFacts facts, int[] members) =>
