@@ -8,9 +8,6 @@ internal static class AbsentReplicas
 {
     private const int MaxTold = 3;
 
-    // Nodes that are cut off together are flagged within this time of each other.
-    private static readonly TimeSpan MaxSpread = TimeSpan.FromSeconds(10);
-
     /// <summary>Returns a warning for each one whose primary runs, but is flagged too.</summary>
     /// <remarks>Bringing back the replica first cost 189, 222 and 37 keys in three runs.</remarks>
     public static IEnumerable<string> DescribeOrder(LogFacts facts, List<LikelyCause> causes, EndState state) => (
@@ -20,11 +17,12 @@ internal static class AbsentReplicas
         from primary in state.Absent
         where primary.Member == StaleReplicas.FindPrimary(facts, replica.Member, facts.End)
         where primary.Kind is Absence.Unreached or Absence.StillFlagged
-        where primary.Since.At - replica.Since.At > MaxSpread && !StaleReplicas.HasSuccessor(facts, primary)
+        where primary.Since.At - replica.Since.At > StaleReplicas.MaxSpread
+        where !StaleReplicas.HasSuccessor(facts, primary)
 
         // After a restart without its last keys, the replica can be the better copy.
-        where RestartedPrimaries.FindLatest(facts)
-            .All(start => start.Author != primary.Member || start.At < replica.Since.At - MaxSpread)
+        where RestartedPrimaries.FindLatest(facts).Where(start => start.Author == primary.Member)
+            .All(start => start.At < replica.Since.At - StaleReplicas.MaxSpread)
         select DescribeOrder(facts.NameOf(replica.Member), facts.NameOf(primary.Member), primary.Kind)).Take(MaxTold);
 
     /// <summary>Adds to an incident the step to copy its files, unless the primary has run on unchanged.</summary>

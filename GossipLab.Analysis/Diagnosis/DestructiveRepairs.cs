@@ -9,6 +9,7 @@ internal static class DestructiveRepairs
     /// <summary>The words by which a step refers to the notes that say how to save keys.</summary>
     public const string AsRescueSays = $"as the \"{ClusterDiagnosis.RescueLabel}\" note says";
 
+    private const int MinPrimaries = 3; // "redis-cli --cluster create" demands them.
     private const string SaveFirst = $"First save the data, {AsRescueSays}.";
 
     // The rules that tell which node has the last copy need lines that logs can lack.
@@ -89,12 +90,17 @@ internal static class DestructiveRepairs
 
     private static bool NeedsCaution(LogFacts facts, ClusterDiagnosis diagnosis)
     {
-        var isPartial = diagnosis.Coverage is not null || facts.Log.Members.Any(member => !member.HasLog);
+        var isPartial = diagnosis.Coverage is not null || facts.Log.Members.Any(member => !member.HasLog)
+            || LacksPrimaries(facts);
         var open = diagnosis.Incidents.Where(IsOpen).ToList();
         var isTold = open.Count > 0 && open.TrueForAll(HasOwnRescue);
         return !isTold && diagnosis.State is { } state && (isPartial || HasEndedPrimary(facts, state))
             && state.Absent.Any(one => MayHaveLastKeys(facts, state, one));
     }
+
+    // One without a log can have restarted without its keys, of which no other log need tell.
+    private static bool LacksPrimaries(LogFacts facts) => facts.Authors.Count < 2 * MinPrimaries
+        && facts.Authors.Count(member => ReplicaCauses.IsPrimary(facts, member)) < MinPrimaries;
 
     private static bool HasEndedPrimary(LogFacts facts, EndState state) => state.MayLackMembers
         && state.Absent.Any(one => one.Kind is Absence.Down or Absence.ListedAsFailed

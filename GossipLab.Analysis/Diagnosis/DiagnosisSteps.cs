@@ -267,6 +267,7 @@ internal static class DiagnosisSteps
         .. new LostConnections(facts).DescribeAddresses(),
         .. LostService.DescribeUnprotected(facts, state),
         .. RestartedPrimaries.DescribeUnsure(facts),
+        .. RestartedPrimaries.DescribeEmptyLoads(facts),
         .. LoneLeaders.DescribeRecovery(facts),
         .. StreamCauses.DescribeBeside(facts, faults),
         .. OwnLines.DescribeRestarts(facts, faults),

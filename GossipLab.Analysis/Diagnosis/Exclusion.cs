@@ -29,8 +29,8 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
         var isMutual = lines[0].Kind != LogEventKind.AddressConflict;
         var join = facts.Within(lines[^1].At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
             && found.Author != found.Subject && OwnSideReturns.IsBack(facts, member, found.At)
-            && !(lines[0].Kind == LogEventKind.SameId && LacksServer(facts, member, found.At))
-            && ((isMutual && found.Author == member) || (found.Subject == member && !IsOfNewcomer(found))));
+            && ((isMutual && found.Author == member) || (found.Subject == member && !IsOfNewcomer(found)))
+            && !(isMutual && StaysOutside(facts, member, found)));
         var accepted = join?.At ?? FindCorrection(facts, member, lines) ?? FindReturnToOldAddress(facts, lines[^1]);
         var restart = facts.Next(member, LogEventKind.Started, lines[^1].At)?.At;
         var isKeptOut = restart is { } at && (accepted is null || facts.By(member, at, accepted.Value - Start)
@@ -68,8 +68,11 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
                 ? own.At : null;
     }
 
-    /// <summary>Returns whether a client knows no server. A rejected one can still meet other clients.</summary>
-    public static bool LacksServer(LogFacts facts, int member, TimeSpan at) =>
+    /// <summary>Returns whether a join is no return: rejected members can still meet each other.</summary>
+    public static bool StaysOutside(LogFacts facts, int member, LogEvent join) =>
+        LacksServer(facts, member, join.At) || Outsiders.HaveMetEachOther(facts, join);
+
+    private static bool LacksServer(LogFacts facts, int member, TimeSpan at) =>
         facts.Log.Members[member].Last >= at - Start && facts.Log.ServerSearches
             .LastOf(found => found.Author == member && found.At <= at + Start)?.Kind == LogEventKind.ServerMissing;
 

@@ -111,6 +111,13 @@ internal static class FirstOccurrence
             return false; // Most pauses have no join, and the search for one reads all later lines.
         }
 
+        // Only a start changes an id. A server that restarts lists a copy as it lists any other member.
+        if (lines[^1].Kind == LogEventKind.SameId && facts.Log.Members[member].Last > time
+            && !(facts.Next(member, LogEventKind.Started, last)?.At <= time + Pause))
+        {
+            return false;
+        }
+
         var accepted = Exclusion.Of(facts, member, lines).AcceptedAt;
         return accepted < time
             && (accepted - last > Moment || facts.Next(member, LogEventKind.Started, last)?.At <= accepted);

@@ -7,6 +7,7 @@ internal static class FrozenProcesses
         + "swapping, for a full disk, or for a debugger or a signal that stopped the process.";
 
     private const int MaxFreezes = 20;
+    private const int MinRefutations = 2;
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1); // Many logs have only whole seconds.
     private static readonly TimeSpan MinDistance = TimeSpan.FromMinutes(2);
@@ -155,6 +156,12 @@ internal static class FrozenProcesses
             return false;
         }
 
+        // A healthy member has no reason to write while one that loses packets misses it.
+        if (outage.Accusers.All(accuser => IsImpaired(facts, accuser, outage)))
+        {
+            return false;
+        }
+
         if (SilenceAround(member, outage) is not { } silence)
         {
             return outage is { IsFailed: true, IsListening: true } && !(member.Last > outage.From)
@@ -163,6 +170,12 @@ internal static class FrozenProcesses
 
         // One that writes on and is still missed has another fault. For a moment, every member is silent by chance.
         if (outage.IsOpen || outage.ReturnedAt is null || outage.End - outage.From < MinFreeze)
+        {
+            return false;
+        }
+
+        // So is one that loses packets, and a connection to it can stay silent too.
+        if (!outage.IsFailed && HadTrouble(facts, outage))
         {
             return false;
         }
@@ -178,6 +191,14 @@ internal static class FrozenProcesses
             && facts.By(outage.Member, silence.To, silence.To + Settling).Any(IsWaking)
             && !HadLostAccuser(facts, outage, silence) && !HasMissedAccuser(facts, outage));
     }
+
+    private static bool IsImpaired(LogFacts facts, int accuser, LogOutage outage) => facts
+        .By(accuser, outage.From - Settling, outage.To + Settling)
+        .Count(found => found.Kind == LogEventKind.Refutation && found.Subject != outage.Member) >= MinRefutations;
+
+    private static bool HadTrouble(LogFacts facts, LogOutage outage) => facts
+        .By(outage.Member, outage.From - Settling, outage.From)
+        .Any(found => found.Kind is LogEventKind.Refutation or LogEventKind.OnlyTcpAnswered);
 
     // Two members whose probes of each other fail at the same time both run.
     private static bool HasMissedAccuser(LogFacts facts, LogOutage outage) => facts

@@ -47,8 +47,10 @@ internal static class KeyMismatches
             return cause;
         }
 
-        var lines = facts.Echoes.Concat(facts.Log.Events).Where(found => found.IsSecondPool && IsMismatch(found)
-            && found.Concerns(member) && found.At > end + Starting && found.At <= end + MaxRetry);
+        // A later line that repeats no fault of the first pool has an incident of its own.
+        var lines = facts.Echoes.Concat(facts.Within(end, end + MaxRetry)).Where(found => found.IsSecondPool
+            && IsMismatch(found) && found.Concerns(member) && found.At > end + Starting
+            && cause.Problems.Any(earlier => earlier.Concerns(PeerOf(member, found))));
         if (lines.Max(found => (TimeSpan?)found.At) is not { } last
             || facts.Restarts.Any(start => start.At > end + Starting && facts.Servers.Contains(start.Author)))
         {
@@ -113,7 +115,7 @@ internal static class KeyMismatches
             return null;
         }
 
-        var member = FindOutsider(facts, refused);
+        var member = Outsiders.Find(facts, refused);
         var own = WithoutLaterPeers(facts, member, refused.FindAll(found => found.Concerns(member)));
         var lastLines = own.LatestFirst().DistinctBy(found => PeerOf(member, found)).ToList();
         var peers = lastLines.Select(found => PeerOf(member, found)).ToHashSet();
@@ -186,28 +188,6 @@ internal static class KeyMismatches
             found is { Kind: LogEventKind.Joined, IsSecondPool: false } && peers.Contains(found.Author));
         return isAccepted ? lines.FindAll(found => peers.Contains(PeerOf(member, found))) : lines;
     }
-
-    // Both sides report the mismatch. The member that differs from most others before any of them restarts is named.
-    // Of two, it is the one that has restarted last.
-    private static int FindOutsider(LogFacts facts, List<LogEvent> lines)
-    {
-        var inAll = CountPeers(lines);
-        var restart = facts.Restarts
-            .FirstOf(found => found.At > lines[0].At + Moment && inAll.ContainsKey(found.Author));
-        var atFirst = CountPeers(lines.TakeWhile(found => !(found.At >= restart?.At)));
-        return atFirst.MaxBy(one => (one.Value, IsScanner(one.Key), inAll[one.Key], LastRestartOf(one.Key))).Key;
-
-        // A scanner sends to one member, which is not the outsider because it meets another key later.
-        bool IsScanner(int member) => facts.Log.Members[member].IsAddress && inAll.Count > 2 && inAll[member] == 1
-            && facts.Authors.All(author => facts.Log.Members[author].Addresses.Count > 0);
-
-        TimeSpan? LastRestartOf(int member) =>
-            facts.Restarts.LastOf(found => found.Author == member && found.At <= lines[0].At + Moment)?.At;
-    }
-
-    private static Dictionary<int, int> CountPeers(IEnumerable<LogEvent> lines) => lines
-        .SelectMany(found => new[] { (found.Subject, found.Author), (found.Author, found.Subject) })
-        .Distinct().CountBy(pair => pair.Item1).ToDictionary();
 
     // Members with the same key accept one that the others refuse in the same attempt, or go on to miss. That does not
     // end the mismatch. Returns the default in all other cases.

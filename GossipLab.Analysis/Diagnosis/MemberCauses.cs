@@ -89,10 +89,8 @@ internal static class MemberCauses
             return null;
         }
 
-        // The newcomer is the one whose join fails. Without its log, it is the one that the others name.
         var lines = FirstOccurrence.UntilAccepted(facts, all.FindAll(found => found.Kind == kind));
-        var member = lines.Where(found => found.IsJoin).Select(found => found.Author)
-            .FirstOrDefault(FindMostNamed(facts, lines));
+        var member = FindNewcomer(facts, lines);
         var concerning = lines.FindAll(found => found.Concerns(member));
         var own = concerning.FindAll(found => !SharedIds.IsOfBystander(facts, found));
         if (own.Count == 0)
@@ -151,9 +149,23 @@ internal static class MemberCauses
         };
     }
 
-    // An agent that has a new name reports the conflict with its old one.
-    private static int FindMostNamed(LogFacts facts, List<LogEvent> lines)
+    // It is the one whose join fails, or that rejects others since its start. Without its log, the others name it.
+    private static int FindNewcomer(LogFacts facts, List<LogEvent> lines)
     {
+        var joins = lines.Where(found => found.IsJoin).DistinctBy(found => found.Author);
+        if (joins.FirstOf(found => !Outsiders.IsAccepted(facts, found.Author, lines)) is { } join)
+        {
+            return join.Author;
+        }
+
+        var outsider = Outsiders.Find(facts, lines);
+        var ofPairs = lines.FindAll(found => found is not { Kind: LogEventKind.SameId, Number: SharedIds.ListedTwice });
+        if (Outsiders.IsNewcomer(facts, outsider, ofPairs) && !Outsiders.IsAccepted(facts, outsider, lines))
+        {
+            return outsider;
+        }
+
+        // An agent that has a new name reports the conflict with its old one.
         var named = lines.CountBy(found => found.Subject).MaxBy(one => one.Value).Key;
         var newName = RenamedAgents.FindNewName(facts, named)?.Subject;
         return lines.FirstOf(found => found.Author == newName)?.Author ?? named;

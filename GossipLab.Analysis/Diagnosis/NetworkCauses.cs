@@ -98,10 +98,14 @@ internal static class NetworkCauses
 
         var isRestart = members is [var one] && facts.Restarts.Any(found => found.Author == one
             && found.At <= answers[0].At && answers[0].At - found.At <= AfterRestart);
+        var advice = isRestart ? $"{Conntrack.TrimStart()} {OpenUdp}" : OpenUdp + Conntrack;
+        var unreached = FindUnreachedAuthors(facts, answers);
+        var rival = unreached.Length == 0 ? "" : " A wrong announced address causes the same lines.";
         var cause = new LikelyCause(FaultKind.BlockedUdp, members)
         {
-            Title = Title("is", "answers"),
-            Advice = isRestart ? $"{Conntrack.TrimStart()} {OpenUdp}" : OpenUdp + Conntrack,
+            Title = Title("is", "answers") + rival,
+            Advice = unreached.Length == 0 ? advice : AdviceSteps.Join(
+                $"Check the address that {facts.NamesOf(unreached)} announced: answers to pings go there.", advice),
             Rivals = pings == 0 ? [FaultKind.PacketLoss] : [], // With loss, other members would answer some pings.
             IsStated = isRestart,
             HasNoReplay = members.Length > 2,
@@ -114,7 +118,7 @@ internal static class NetworkCauses
         };
         return new Explanation(cause, found => IsOfBlock(found) && !found.IsSync)
         {
-            Recurrence = new(Recovery.Silence, Title("was", "answered")),
+            Recurrence = new(Recovery.Silence, Title("was", "answered") + rival),
         };
 
         string Title(string @is, string replies) => members switch
@@ -141,6 +145,19 @@ internal static class NetworkCauses
         bool IsOfBlock(LogEvent found) => !found.IsJoin && (members is [] || members.Any(found.Concerns)
                 || (members.Length > 2 && found.Kind == LogEventKind.OnlyTcpAnswered))
             && found.At >= answers[0].At - margin && found.At <= answers[^1].At + margin;
+    }
+
+    // Returns the authors if each writes such lines since its start, and nobody has reached it over TCP since.
+    private static int[] FindUnreachedAuthors(LogFacts facts, List<LogEvent> answers)
+    {
+        int[] authors = [.. answers.Select(found => found.Author).Distinct().Order()];
+        return Array.TrueForAll(authors, IsUnreached) ? authors : [];
+
+        bool IsUnreached(int author) =>
+            facts.By(author, TimeSpan.MinValue, answers[^1].At).LastOf(found => found.Kind == LogEventKind.Started)
+                is { } start
+            && answers.Exists(found => found.Author == author && (found.At - start.At).Duration() <= AfterRestart)
+            && !answers.Exists(found => found.Subject == author && found.At > start.At);
     }
 
     private static LogEvidence[] DoubtsOfBlock(LogFacts facts, int[] members) => members switch

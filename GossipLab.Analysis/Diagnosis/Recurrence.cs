@@ -214,7 +214,7 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         return facts.Within(since, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
             && found.At >= missed && found.IsSecondPool == (cause.Kind == FaultKind.SecondPool)
             && found.Author != found.Subject && found.Concerns(member)
-            && !(cause.Kind == FaultKind.Rejected && Exclusion.LacksServer(facts, member, found.At))
+            && !(cause.IsRejection && Exclusion.StaysOutside(facts, member, found))
             && OwnSideReturns.IsBack(facts, member, found.At));
     }
 

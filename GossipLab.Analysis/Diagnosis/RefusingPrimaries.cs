@@ -146,21 +146,35 @@ internal static class RefusingPrimaries
         return DescribeLateFlag(facts, end, lost) is not null;
     }
 
-    /// <summary>Returns an incident for each primary that is missed without a verdict, and still refuses.</summary>
+    /// <summary>Returns an incident for each primary without a verdict that refused as long as it was tried.</summary>
     public static List<LikelyCause> FindStopped(LogFacts facts, List<LikelyCause> causes)
     {
         var explained = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members);
-        var outages = facts.Outages.Where(outage => outage.First.Kind == LogEventKind.Unheard)
-            .Where(outage => facts.Log.Members[outage.Member].Last < outage.From && !facts.HasLeft(outage.Member))
-            .ExceptBy(explained, outage => outage.Member);
+        var unheard = facts.Outages.Where(outage => outage.First.Kind == LogEventKind.Unheard)
+            .Where(outage => facts.Log.Members[outage.Member].Last < outage.From)
+            .Select(outage => (outage.Member, MissedAt: (TimeSpan?)outage.From));
+        var replaced = FindReplacedUnflagged(facts).Select(member => (Member: member, MissedAt: (TimeSpan?)null));
         return
         [
-            .. from outage in outages
-               let refusals = FindRefusals(facts, outage.Member)
-               where refusals.Count > 0 && facts.End - refusals[^1].At <= MaxPause
-               select Describe(facts, outage, refusals),
+            .. from primary in unheard.Concat(replaced).ExceptBy(explained, one => one.Member)
+               where !facts.HasLeft(primary.Member)
+               let refusals = FindRefusals(facts, primary.Member)
+               where refusals.Count > 0 && IsLastAttempt(facts, refusals[^1])
+               select Describe(facts, primary.Member, primary.MissedAt, refusals),
         ];
     }
+
+    // Nobody flags a node that it was told to forget.
+    private static IEnumerable<int> FindReplacedUnflagged(LogFacts facts) =>
+        from won in facts.Events
+        where won is { Kind: LogEventKind.Promoted, IsForced: true }
+        from primary in facts.Authors
+        where facts.Log.Members[primary].Last < won.At && !facts.OutagesOf(primary).Any(outage => outage.IsOpen)
+        where primary == StaleReplicas.FindReplaced(facts, won)
+        select primary;
+
+    private static bool IsLastAttempt(LogFacts facts, LogEvent refusal) => facts.End - refusal.At <= MaxPause
+        || facts.Next(refusal.Author, LogEventKind.Promoted, refusal.At)?.At - refusal.At <= MaxPause;
 
     /// <summary>Returns the refusals of a member as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, int member, List<LogEvent> refusals) => facts.Cite(
@@ -168,21 +182,21 @@ internal static class RefusingPrimaries
         + $"{facts.Addresses.Of(member)}, the address of {facts.NameOf(member)}: no process listens there, unless a "
         + "firewall rejects the connections.", found => found == refusals[0]);
 
-    private static LikelyCause Describe(LogFacts facts, LogOutage outage, List<LogEvent> refusals)
+    private static LikelyCause Describe(LogFacts facts, int member, TimeSpan? missedAt, List<LogEvent> refusals)
     {
         var first = refusals[0].At;
-        var from = first < outage.From ? first : outage.From;
-        var before = first < outage.From ? "" : " It was missed before that, so it may have hung first.";
-        return new LikelyCause(FaultKind.StoppedProcess, [outage.Member])
+        var from = missedAt <= first ? missedAt.Value : first;
+        var before = missedAt <= first ? " It was missed before that, so it may have hung first." : "";
+        return new LikelyCause(FaultKind.StoppedProcess, [member])
         {
-            Title = $"{facts.NameOf(outage.Member)} had stopped by {facts.TimeOf(first)}: the connections of its "
+            Title = $"{facts.NameOf(member)} had stopped by {facts.TimeOf(first)}: the connections of its "
                 + $"replica are refused.{before}",
             Advice = StoppedProcesses.Advice,
             IsStated = true,
             From = from,
             To = refusals[^1].At,
             Period = new IncidentPeriod(from, Until: null),
-            For = [Cite(facts, outage.Member, refusals)],
+            For = [Cite(facts, member, refusals)],
         };
     }
 }

@@ -109,6 +109,17 @@ internal static class RestartedPrimaries
         select $"{names} restarted from a snapshot{same.Key.Keys} at {same.Key.Time}, and went on as primary. If "
             + $"{who} had crashed, the writes since that snapshot are lost: check INFO keyspace.").Take(MaxTold);
 
+    /// <summary>Returns notes on primaries whose tails begin in the middle of a start, with an empty file.</summary>
+    public static IEnumerable<string> DescribeEmptyLoads(LogFacts facts) => (
+        from member in facts.Authors
+        where facts.By(member).FirstOrNull() is { Kind: LogEventKind.LoadedNothing } load
+            && facts.IsOfReplica(load) == false && ReplicaCauses.IsPrimary(facts, member)
+            && !facts.By(member).Any(found => found.Kind is LogEventKind.Following or LogEventKind.Started)
+        select $"{facts.NameOf(member)} loaded a file without keys at {facts.TimeOf(facts.By(member).First().At)}, as "
+            + "after a restart, and went on as primary. If its shard had keys, they are lost unless another of its "
+            + "nodes still has them: check INFO keyspace, and give whole logs before you bring one back.")
+        .Take(MaxTold);
+
     /// <summary>Returns whether no line shows that a process has found keys on its disk.</summary>
     public static bool HasLoadedNoKeys(LogFacts facts, LogEvent start) =>
         LoadOf(facts, RunOf(facts, start)) is null or LogEventKind.LoadedNothing;

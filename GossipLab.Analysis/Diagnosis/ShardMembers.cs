@@ -39,6 +39,7 @@ internal static class ShardMembers
     public const string NotFlagged = "not flagged";
 
     private const string MayBeDown = "may be down";
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns a row for each log, those of one shard together; empty if under two tell a role.</summary>
     public static List<ShardMember> Of(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
@@ -71,7 +72,7 @@ internal static class ShardMembers
         ];
 
         string StateOf(int member) => state.Absent.FirstOrDefault(one => one.Member == member) is { } absent
-            ? DescribeAbsent(facts, causes, absent, refused) : DescribePresent(facts, state, member, refused);
+            ? DescribeAbsent(facts, causes, absent, refused) : DescribePresent(facts, state, places, member, refused);
     }
 
     /// <summary>Returns the primary that a node follows in its last line; null if none is known.</summary>
@@ -171,7 +172,8 @@ internal static class ShardMembers
         DuplicateIds.FindOriginal(facts, member) is { } original ? $"has the id of {facts.NameOf(original)}" : null;
 
     // A log without an id can be that of a node that is missed under its id.
-    private static string DescribePresent(LogFacts facts, EndState state, int member, HashSet<int> refused)
+    private static string DescribePresent(
+        LogFacts facts, EndState state, Dictionary<int, Place> places, int member, HashSet<int> refused)
     {
         var mayBeMissed = facts.Log.Members[member].IsAnonymous && state.Absent.Any(one =>
             !facts.Log.Members[one.Member].HasFile && facts.By(member).All(found => found.Subject != one.Member));
@@ -186,6 +188,9 @@ internal static class ShardMembers
             _ when ReplicaCauses.FindLastingLoss(facts, member) is not null => "lost its primary",
             _ when UnconfirmedStarts.Find(facts, member) is not null => "not known to serve",
             _ when state.MayLackMembers || facts.OutagesOf(member).Any(outage => outage.IsOpen) => Unknown,
+
+            // A primary that runs reports its replacement. One that was forgotten gets no flag either.
+            _ when places.Values.Any(other => other.Primary == member && other.Takeover > last + Moment) => Unknown,
 
             // Tails can all begin after the verdict on a node that has ended.
             _ when facts.Authors.All(other => other == member

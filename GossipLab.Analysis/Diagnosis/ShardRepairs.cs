@@ -24,6 +24,9 @@ internal static class ShardRepairs
     private const int MaxShards = 8;
     private const string NoMajority = "Without a majority of the primaries, no replica takes over.";
 
+    private const string NoVerdict = "No replica takes over until a majority of the primaries flags its primary. Most "
+        + "primaries in these logs seem to run: they may miss each other, or have been told to forget that node.";
+
     private const string Compare =
         $"If a primary has ended and has no append-only file, compare its snapshot with its replica. {NewerCopy}";
 
@@ -147,8 +150,9 @@ internal static class ShardRepairs
         var promotion = AdvisePromotion(facts, ahead, hasMajority ? "FORCE" : "TAKEOVER");
         var snapshots = Succession.Find(facts, state).Select(one => one.AdviseOnSnapshot(facts)).OfType<string>();
         var rescue = Rescue + NameReplicas(facts, primaries);
+        var reason = DoMostPrimariesRun(facts, state) ? NoVerdict : NoMajority;
         var first = hasMajority
-            ? AdviceSteps.Join(rescue, Compare) : AdviceSteps.Join($"{NoMajority} {rescue}", Compare, BringBack);
+            ? AdviceSteps.Join(rescue, Compare) : AdviceSteps.Join($"{reason} {rescue}", Compare, BringBack);
         var saving = AdviceSteps.Join([first, promotion, .. snapshots]);
         var isSettled = ahead.Count > 0 && state.Absent.All(one => ahead.ContainsKey(one.Member))
             && facts.Authors.Where(one => ReplicaCauses.FindLastingLoss(facts, one) is not null)
@@ -162,6 +166,9 @@ internal static class ShardRepairs
         };
         return (saving, starting);
     }
+
+    private static bool DoMostPrimariesRun(LogFacts facts, EndState state) => 2 * state.Absent.Count
+        < facts.Authors.Count(member => ReplicaCauses.IsPrimary(facts, member));
 
     // A replica that had 969 keys was left with the 301 of the snapshot of its primary (Valkey 9.1.0).
     // Of several replicas, no line tells which has the most.

@@ -9,8 +9,8 @@ internal static class StaleReplicas
     // With the default timeout, a primary is flagged within this time of its end.
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
-    // Nodes ping each other at least every half timeout, so they miss a failed one within this time of each other.
-    private static readonly TimeSpan MaxSpread = TimeSpan.FromSeconds(10);
+    /// <summary>Nodes ping each other every half timeout, so they miss a failed one within this time.</summary>
+    public static readonly TimeSpan MaxSpread = TimeSpan.FromSeconds(10);
 
     // Nodes that fail together are flagged within this time of each other.
     private static readonly TimeSpan MinLead = TimeSpan.FromSeconds(3);
@@ -370,7 +370,7 @@ internal static class StaleReplicas
                 + $"{facts.TimeOf(request.At)}, and no known line shows that it was sent. Run SAVE on the old primary "
                 + "at once, and copy its files: it drops its keys when it gets a copy",
             { } copy when FindCopyOfPrimary(facts, won) is { } own && own.At >= copy.At =>
-                $"only it had them. They were gone when {facts.AuthorOf(own)} had copied {name} at "
+                $"only it had them. They were gone by the time {facts.AuthorOf(own)} had copied {name} at "
                 + facts.TimeOf(own.At),
             { } copy =>
                 $"only it had them. They are gone if it is the node that copied {name} at {facts.TimeOf(copy.At)}",

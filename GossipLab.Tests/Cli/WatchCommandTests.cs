@@ -98,6 +98,7 @@ public sealed class WatchCommandTests : IDisposable
         Assert.False(wasAsked);
         Assert.Equal(ExitCode.NotWhole, code);
         Assert.Contains("outside 127.0.0.0/24 (--networks", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("members is outside the allowed networks. Not asked: ", $"{_out}", StringComparison.Ordinal);
         Assert.True(stranger.Pending());
     }
 

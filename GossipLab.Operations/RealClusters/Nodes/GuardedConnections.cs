@@ -55,7 +55,7 @@ internal sealed class GuardedConnections(AllowedNetworks networks)
         var allowed = Array.FindAll(await ResolveAsync(target.Host, cancel).ConfigureAwait(false), networks.Contains);
         if (allowed.Length == 0)
         {
-            throw new AddressRefusedException(networks.Refusal);
+            throw new AddressRefusedException(new ReachProblem(ReachProblemKind.NotAllowed, networks.Refusal));
         }
 
         // A name such as localhost resolves to an IPv4 and an IPv6 address, and a server may listen on only one of
@@ -77,7 +77,7 @@ internal sealed class GuardedConnections(AllowedNetworks networks)
     {
         if (!_open.TryAdd(end, true))
         {
-            throw new AddressRefusedException("this server is already connected to this address");
+            throw new AddressRefusedException(ReachProblem.Other("this server is already connected to this address"));
         }
 
 #pragma warning disable CA2000 // The stream owns the socket; without a stream it is disposed below.
@@ -112,4 +112,8 @@ internal sealed class GuardedConnections(AllowedNetworks networks)
 }
 
 /// <summary>The server refuses to connect to an address; the message says why.</summary>
-internal sealed class AddressRefusedException(string message) : IOException(message);
+internal sealed class AddressRefusedException(ReachProblem problem) : IOException(problem.Text)
+{
+    /// <summary>The reason.</summary>
+    public ReachProblem Problem => problem;
+}

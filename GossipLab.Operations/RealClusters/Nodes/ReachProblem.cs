@@ -15,6 +15,9 @@ public enum ReachProblemKind
     /// <summary>The node runs, and has replied with an error, as it does without a password or in a script.</summary>
     ErrorReply,
 
+    /// <summary>The node was not asked, because its address is outside the allowed networks.</summary>
+    NotAllowed,
+
     /// <summary>Any other reason, such as a refused connection or an answer that cannot be read.</summary>
     Other,
 }

@@ -339,7 +339,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         {
             Address = listed.IsNamedById && listed.Address is not ([] or [':', ..]) ? listed.Address : null,
             Refusal = cluster.IsRefusing(member) ? cluster.ProblemOf(member) : null,
-            RepliesWithError = cluster.RepliesWithError(member),
+            Problem = cluster.ProblemKindOf(member),
             Zone = listed.Zone,
             AnswerAge = now - cluster.AnsweredAt(member),
             Silence = now - (cluster.UnansweredSince(member) ?? now),

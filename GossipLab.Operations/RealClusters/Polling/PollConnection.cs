@@ -71,15 +71,18 @@ internal static class PollConnection
                 ? "its TLS certificate is not trusted: enter that of its authority"
                 : $"TLS failed ({PollText.Clean(untrusted.InnerException.Message)})");
         }
-        catch (IOException failed) when (question.Encrypt is not null && failed is not AddressRefusedException)
+        catch (AddressRefusedException refused)
+        {
+            return new PollReply(refused.Problem);
+        }
+        catch (IOException) when (question.Encrypt is not null)
         {
             return PollReply.Failed(
                 "TLS failed: the node does not use it, or wants a client certificate that is trusted and not expired");
         }
         catch (IOException broken)
         {
-            return PollReply.Failed(broken is AddressRefusedException
-                ? broken.Message : $"the connection broke ({PollText.Clean(broken.Message)})");
+            return PollReply.Failed($"the connection broke ({PollText.Clean(broken.Message)})");
         }
     }
 

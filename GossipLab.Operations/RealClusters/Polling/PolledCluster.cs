@@ -40,8 +40,8 @@ internal sealed class PolledCluster
     /// <summary>Returns whether the last question to a member failed without a timeout, as after a stop.</summary>
     public bool IsRefusing(int member) => _rows[member].Problem is { Kind: not ReachProblemKind.TimedOut };
 
-    /// <summary>Returns whether a member has replied to its last question with an error.</summary>
-    public bool RepliesWithError(int member) => _rows[member].Problem is { Kind: ReachProblemKind.ErrorReply };
+    /// <summary>Returns how the last question to a member has failed; null if it has not.</summary>
+    public ReachProblemKind? ProblemKindOf(int member) => _rows[member].Problem?.Kind;
 
     /// <summary>Returns whether a member answered its last question, so that its beliefs are current.</summary>
     public bool IsCurrent(int member) => _rows[member] is { AnsweredAt: not null, Problem: null };

@@ -1,3 +1,5 @@
+using GossipLab.Operations.RealClusters.Nodes;
+
 namespace GossipLab.Operations.RealClusters.Verdicts;
 
 /// <summary>The possible verdicts on a watched cluster.</summary>
@@ -67,7 +69,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     {
         Headline, Sentence("The members take for failed:", WithAddresses([.. Down.Except(Forgotten)])),
         Sentence("Disputed:", WithAddresses(Disputed)),
-        Sentence("No answer from", WithAddresses([.. Silent.Except(WithError)])),
+        Sentence("No answer from", WithAddresses([.. Silent.Except(WithError).Except(Unasked)])),
+        Sentence("Not asked:", WithAddresses([.. Silent.Concat(Down).Intersect(Unasked)])),
         Sentence("Only an error from", WithAddresses([.. Silent.Concat(Down).Intersect(WithError)])),
     }.OfType<string>());
 
@@ -76,6 +79,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     // Those that run, but reply to the question with an error.
     private IReadOnlyList<string> WithError { get; init; } = [];
+
+    // Those outside the allowed networks.
+    private IReadOnlyList<string> Unasked { get; init; } = [];
 
     // Of the members whose names are only ids.
     private ILookup<string, string?>? Addresses { get; init; }
@@ -87,6 +93,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     {
         string[] NamesOf(MemberCondition condition) =>
             [.. members.Where(member => member.Condition == condition).Select(member => member.Name)];
+
+        string[] NamesWith(ReachProblemKind problem) =>
+            [.. members.Where(member => member.Problem == problem).Select(member => member.Name)];
 
         var known = members.Count(member => member.Condition != MemberCondition.Gone) + facts.Failed.Count;
 
@@ -100,7 +109,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             Forgotten = [.. facts.Forgotten, .. facts.Removed],
             Disputed = NamesOf(MemberCondition.Disputed),
             Silent = NamesOf(MemberCondition.Silent),
-            WithError = [.. members.Where(member => member.RepliesWithError).Select(member => member.Name)],
+            WithError = NamesWith(ReachProblemKind.ErrorReply),
+            Unasked = NamesWith(ReachProblemKind.NotAllowed),
         };
         var down = verdict.Down.Count + missing;
         var leader = WorstFirst(facts.Leaders).FirstOrDefault();
@@ -186,8 +196,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when leader is { Kind: VerdictKind.Disagree } => (leader.Kind, leader.Headline),
             { Silent.Count: > 0 and var silent } when Silent.All(WithError.Contains) =>
                 (VerdictKind.Unknown, $"{Share(silent, all, "replies", "reply")} to GossipLab with an error."),
-            { Silent.Count: > 0 and var silent } =>
-                (VerdictKind.Unknown, $"{Share(silent, all, "does", "do")} not answer GossipLab."),
+            { Silent.Count: > 0 and var silent } when Silent.All(Unasked.Contains) =>
+                (VerdictKind.Unknown, $"{Share(silent, all, "is", "are")} outside the allowed networks."),
+            { Silent.Count: > 0 } => (VerdictKind.Unknown,
+                $"{Share(Silent.Except(Unasked).Count(), all, "does", "do")} not answer GossipLab."),
             _ when leader is { Kind: VerdictKind.Unknown } => (leader.Kind, leader.Headline),
             _ when facts.DataLosses.Count > 0 => (VerdictKind.Unknown, "The members agree, but data may be lost."),
             _ when facts.Doubt is not null => (VerdictKind.Unknown, "The state of the cluster is unknown."),
@@ -228,9 +240,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Primaries without a working replica:",
             WithAddresses(facts.AreAllSlotsServed ? facts.Unprotected : [])),
         Sentence("Still loading their data, which a restart would begin again:", WithAddresses(facts.Loading)),
-        RivalNote(members, facts),
+        DataNotes.DescribeRivals(members, facts),
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
-        DataLossNote(facts),
+        DataNotes.DescribeLoss(facts),
         facts.Doubt,
         CutOffNote(members, facts) is null ? SidesNote(facts) : null,
         missing + facts.Failed.Count > 0 || members.Any(member => member.HasFailed) ? ShortageNote(facts) : null,
@@ -249,7 +261,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Replicas whose link to their primary is down:", WithAddresses(facts.Unlinked)),
         Sentence("Replicas that take over only by CLUSTER FAILOVER (nofailover):",
             WithAddresses(facts.ReplicasWithoutFailover)),
-        RivalNote(members, facts) is null ? RescueNote(members, facts) : null,
+        DataNotes.DescribeRivals(members, facts) is null ? DataNotes.DescribeRescue(members, facts) : null,
         facts is { Outage: not null, Unlinked: [_, ..] } && Down.Count + Silent.Count > 0
             ? "If no replica takes over, run \"gossiplab diagnose\" with the logs: it names the repair." : null,
         Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id from CLUSTER NODES on every node:",
@@ -317,7 +329,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ => 3,
         }).ThenBy(finding => finding.IsChecked);
 
-    private static bool AllAnswer(IReadOnlyList<MemberReading> members) =>
+    /// <summary>Returns whether each member that is still expected answers.</summary>
+    internal static bool AllAnswer(IReadOnlyList<MemberReading> members) =>
         members.All(member => member.Answers || member.Condition == MemberCondition.Gone);
 
     private static string? Sentence(string start, IReadOnlyList<string> names) =>
@@ -340,66 +353,18 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static string? MinorityNote(IReadOnlyList<MemberReading> members, ClusterFacts facts)
     {
         var expected = members.Where(member => member.Condition != MemberCondition.Gone).ToList();
-        var unreached = expected.Count(member => member is { Answers: false, Refusal: null });
+        var unreached = expected.Count(member => member.MayRunUnseen);
         var isFailing = facts.Outage is not null || expected.Exists(member => member.HasFailed);
         return isFailing && unreached > 1 && unreached < expected.Count && 2 * unreached >= expected.Count
             ? "The others can work behind a cut: check from another machine before you change anything." : null;
     }
 
-    // The obvious repair can destroy the last copy of some keys.
-    private static string? RescueNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
-    {
-        { Unlinked: [_, ..] } when AllAnswer(members) => "Before you repair the link or fail over, copy the data files "
-            + "of the replica and its primary. Then run SAVE on both, and keep those files too: the repair drops what "
-            + "only one has, and the one with fewer keys can have writes that the other lacks.",
-        { SlotShare: 1 } when AllAnswer(members) && members.Any(member => member.HasFailed) =>
-            "A node that is cut off can drop its keys when it is back, as a replica does whose primary has restarted. "
-            + "Before you repair the network, copy its files, then run SAVE there, and keep that file too.",
-        _ when AllAnswer(members) => null,
-        { Outage: not null } or { Unlinked: [_, ..] } or { SlotShare: > 0 and < 1 } => "Before you start a node or "
-            + "repair the network, copy the data files of its shard. Then run SAVE on those of its nodes that still "
-            + "run, and copy that file too: a node that returns can drop its keys, or empty another. If SAVE fails, "
-            + "repair that before a failover.",
-        _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
-        { AreAllSlotsServed: true } when members.All(one => one.Answers || one.Refusal is not null) =>
-            "A node that returns as a replica drops its own keys. If it can have writes that its primary lacks, save "
-            + "them before it rejoins: copy its files, after a SAVE there if it still runs.",
-        { AreAllSlotsServed: true } => "A failed node drops its own keys when it returns as a "
-            + "replica, also if its primary has fewer or none. If they matter, first copy its files, block its way to "
-            + "that primary, and run SAVE on the failed node as soon as it answers. Save the primary too: it drops its "
-            + "keys if the failed node was forced to take over behind a cut.",
-        _ => null,
-    };
-
-    // Answers are of different moments, so a slot that moves in a healthy cluster can count twice.
-    private static string? RivalNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
-    {
-        _ when !members.Any(member => member is { Answers: true, HasFailed: true }) => null,
-        { HasRivalPrimaries: true } => "Some slots have two primaries that both take writes (split brain). One of each "
-            + "pair drops its keys when they meet: save and copy the data of both before you repair the network.",
-        { HasReplacedPrimary: true } when FindLoneLoader(members, facts) is { } loader => "A replica has taken over "
-            + $"from {loader.Name}, which will then drop its keys. If its files can have writes that the new primary "
-            + "lacks, copy them now.",
-        { HasReplacedPrimary: true } => "A replica has taken over from a primary that still runs, so both claim the "
-            + "same slots. The old one drops its keys when they meet: save and copy its data before you repair the "
-            + "network.",
-        _ => null,
-    };
-
-    private static string? DataLossNote(ClusterFacts facts) => facts.DataLosses.Count == 0 ? null
-        : $"Data may be lost: {Join(facts.DataLosses)}. Replicas copy that. Keep your data files and backups from "
-            + "being overwritten. This warning ends by itself.";
-
     private static string? SidesNote(ClusterFacts facts) => facts.Sides.Count is 0 or > MaxNames ? null
         : $"The members form {facts.Sides.Count} separate sides: {string.Join("; ", facts.Sides.Select(Join))}.";
 
-    // Redis 8.8.0 answers its clients while it loads, but not the pings of the cluster.
-    private static MemberReading? FindLoneLoader(IReadOnlyList<MemberReading> members, ClusterFacts facts) =>
-        LoneMembers.Find(members) is { } only && facts.Loading.Contains(only.Name) ? only : null;
-
     private static string? CutOffNote(IReadOnlyList<MemberReading> members, ClusterFacts facts)
     {
-        if (FindLoneLoader(members, facts) is { } loader)
+        if (LoneMembers.FindLoader(members, facts) is { } loader)
         {
             return $"The others can miss {loader.Name} until it has loaded: let it finish.";
         }

@@ -41,4 +41,9 @@ internal static class LoneMembers
             && members.Count(member => member.Zone == lone.Zone) == 1 ? lone : null;
         return members.Index().Where(one => one.Item != stray);
     }
+
+    /// <summary>Returns the member that all others doubt if it is loading its data; otherwise null.</summary>
+    /// <remarks>Redis 8.8.0 answers its clients while it loads, but not the pings of the cluster.</remarks>
+    public static MemberReading? FindLoader(IReadOnlyList<MemberReading> members, ClusterFacts facts) =>
+        Find(members) is { } only && facts.Loading.Contains(only.Name) ? only : null;
 }

@@ -1,3 +1,5 @@
+using GossipLab.Operations.RealClusters.Nodes;
+
 namespace GossipLab.Operations.RealClusters.Verdicts;
 
 /// <summary>What the evidence says about a member of a watched cluster.</summary>
@@ -36,8 +38,11 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Why its last question has failed, as a part of a sentence; null after an answer or a timeout.</summary>
     internal string? Refusal { get; init; }
 
-    /// <summary>Whether it has replied to its last question with an error, so that it runs.</summary>
-    internal bool RepliesWithError { get; init; }
+    /// <summary>The kind of the failure of its last question; null after an answer.</summary>
+    internal ReachProblemKind? Problem { get; init; }
+
+    /// <summary>Whether nothing tells if its process runs: a question to it has timed out, or is not allowed.</summary>
+    internal bool MayRunUnseen => !Answers && (Refusal is null || Problem == ReachProblemKind.NotAllowed);
 
     /// <summary>Time since its last answer; null if there was none.</summary>
     public TimeSpan? AnswerAge { get; init; }

@@ -30,6 +30,6 @@ public sealed class CopyRequestTests
     // n1 loads 63 keys from its file, and then 13 from n5.
     [Fact]
     public void The_log_of_an_old_primary_tells_when_its_writes_were_gone() => Assert.EndsWith(
-        "They were gone when n1 had copied n5 at 22:50:50.",
+        "They were gone by the time n1 had copied n5 at 22:50:50.",
         Assert.Single(Of("redis-old-primary-returns-with-more-keys").DataWarnings));
 }

@@ -25,6 +25,10 @@ internal static class LogSamples
     /// <summary>Returns the diagnosis of a recording in the folder "sequences".</summary>
     public static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
 
+    /// <summary>Returns the diagnosis of the logs of only some members of such a recording.</summary>
+    public static ClusterDiagnosis OfOnly(string recording, params string[] members) =>
+        Diagnose(TextOf(LinesOf($"sequences/{recording}").Where(line => members.Contains(line.Author))));
+
     /// <summary>Returns the diagnosis of such a recording as it was before a time such as "23:58:00".</summary>
     public static ClusterDiagnosis CopiedAt(string recording, string time) => Diagnose(TextOf(
         LinesOf($"sequences/{recording}").GroupBy(line => line.Author).SelectMany(own => own.TakeWhile(line =>

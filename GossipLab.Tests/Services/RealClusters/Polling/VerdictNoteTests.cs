@@ -1,3 +1,4 @@
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
@@ -15,7 +16,7 @@ public sealed class VerdictNoteTests
     [Fact]
     public void A_node_that_replies_with_an_error_is_not_said_to_give_no_answer()
     {
-        var busy = new MemberReading("n2", MemberCondition.Silent) { RepliesWithError = true };
+        var busy = new MemberReading("n2", MemberCondition.Silent) { Problem = ReachProblemKind.ErrorReply };
 
         var verdict = ClusterVerdict.Of([Answering, busy], new ClusterFacts());
 
