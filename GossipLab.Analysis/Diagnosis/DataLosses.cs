@@ -47,7 +47,7 @@ internal static class DataLosses
         List<DataWarning> ofServers =
         [
             .. EmptyServers.DescribeLoss(facts).Select(AsTotal), .. LoneLeaders.DescribeLoss(facts),
-            .. LoneLeaders.DescribeOwnWrites(facts),
+            .. LoneLeaders.DescribeOwnWrites(facts), .. StaleRecoveries.Describe(facts),
             .. LoneLeaders.DescribeMixedData(facts),
         ];
         var inferred = NewClusters.DescribeLoss(facts).Select(AsTotal).Concat(EmptyServers.DescribeStaleLeader(facts))

@@ -7,7 +7,6 @@ internal static class FrozenProcesses
         + "swapping, for a full disk, or for a debugger or a signal that stopped the process.";
 
     private const int MaxFreezes = 20;
-    private const int MinRefutations = 2;
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1); // Many logs have only whole seconds.
     private static readonly TimeSpan MinDistance = TimeSpan.FromMinutes(2);
@@ -157,7 +156,7 @@ internal static class FrozenProcesses
         }
 
         // A healthy member has no reason to write while one that loses packets misses it.
-        if (outage.Accusers.All(accuser => IsImpaired(facts, accuser, outage)))
+        if (LoneVerdicts.HasOnlyImpairedWitnesses(facts, outage))
         {
             return false;
         }
@@ -191,10 +190,6 @@ internal static class FrozenProcesses
             && facts.By(outage.Member, silence.To, silence.To + Settling).Any(IsWaking)
             && !HadLostAccuser(facts, outage, silence) && !HasMissedAccuser(facts, outage));
     }
-
-    private static bool IsImpaired(LogFacts facts, int accuser, LogOutage outage) => facts
-        .By(accuser, outage.From - Settling, outage.To + Settling)
-        .Count(found => found.Kind == LogEventKind.Refutation && found.Subject != outage.Member) >= MinRefutations;
 
     private static bool HadTrouble(LogFacts facts, LogOutage outage) => facts
         .By(outage.Member, outage.From - Settling, outage.From)

@@ -122,7 +122,7 @@ internal static class KeyMismatches
         var isRefused = own.Exists(found => found.Subject == member);
         var name = ReusedAddresses.NameSender(facts, member, refused[0].At);
         var exclusion = Exclusion.Of(facts, member, own);
-        var crash = exclusion.DescribeCrash(facts);
+        var remarks = Outsiders.DescribeDoubt(facts, member, own) + exclusion.DescribeCrash(facts);
         var unchanged = lastLines.Select(last => (Peer: PeerOf(member, last), last.At))
             .Where(one => facts.Next(one.Peer, LogEventKind.Started, one.At + Moment) is null).Select(one => one.Peer);
         var period = FindPeriod(facts, exclusion, lastLines);
@@ -137,7 +137,7 @@ internal static class KeyMismatches
         var past = period.Status == IncidentStatus.Unknown ? present : DescribePeers(facts, parties);
         return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
         {
-            Title = $"{name} has another encryption key or label than {present}{crash}",
+            Title = $"{name} has another encryption key or label than {present}{remarks}",
             Advice = Advice,
             Period = period,
             For =
@@ -147,7 +147,7 @@ internal static class KeyMismatches
             ],
         }, found => Concerns(found) && exclusion.Contains(found))
         {
-            Recurrence = new(Recovery.Join, $"{name} had another encryption key or label than {past}{crash}"),
+            Recurrence = new(Recovery.Join, $"{name} had another encryption key or label than {past}{remarks}"),
         };
 
         // Other problems of a member that only received such packets have another cause.

@@ -12,6 +12,10 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     private const int MaxTerms = 100;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
+    // Only a leader sends a snapshot, and only a leader registers an agent.
+    private static readonly LogEventKind[] SignsOfLeader =
+        [LogEventKind.LeaderKnown, LogEventKind.SnapshotInstalled, LogEventKind.Registered];
+
     // The report of an election reaches all members within this time.
     private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(3);
 
@@ -187,7 +191,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
     /// <summary>Returns the first line after a time in which a server names its leader; null for none.</summary>
     public static LogEvent? FindKnown(LogFacts facts, int server, TimeSpan after) =>
-        facts.Log.KnownLeaders.FirstOf(found => found.Author == server && found.At > after);
+        SignsOfLeader.SelectMany(facts.Log.Side.Of).Where(found => found.Author == server && found.At > after)
+            .OrderBy(found => found.At).FirstOrNull();
 
     /// <summary>Returns whether a time in which a member found no leader lies within this one.</summary>
     public bool Covers(TimeSpan from, TimeSpan to) => from >= From - Moment && !(to > Election?.At + Spreading);

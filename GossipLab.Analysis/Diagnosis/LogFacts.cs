@@ -385,7 +385,8 @@ internal sealed class LogFacts
         LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered or LogEventKind.Suspicion or LogEventKind.Failed
             or LogEventKind.DeclaredFailed or LogEventKind.AddressConflict or LogEventKind.KeyMismatch
             or LogEventKind.SendRefused or LogEventKind.IntentsDropped => true,
-        LogEventKind.SameId or LogEventKind.OtherDatacenter or LogEventKind.UnhealthyInRing
+        LogEventKind.SameId => !SharedIds.IsOutdated(this, found),
+        LogEventKind.OtherDatacenter or LogEventKind.UnhealthyInRing
             or LogEventKind.BroadcastsDropped or LogEventKind.LostMajority or LogEventKind.Unheard
             or LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost or LogEventKind.PrimaryUnreachable
             or LogEventKind.ReplicationRefused => true,

@@ -102,6 +102,13 @@ internal static class LoneVerdicts
         return hasOther ? accuser : null;
     }
 
+    /// <summary>Returns whether a member has no line at all, and its only witness misses others too.</summary>
+    /// <remarks>If that witness was cut off before the logs begin, the others have nothing to write.</remarks>
+    public static bool IsQuietBesideLoneWitness(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes
+        && !facts.Log.Members[outage.Member].HasLog && WitnessesOf(outage).ToList() is [var witness]
+        && facts.AllOutages.Any(other => other.Member != outage.Member && other.IsOpen && !IsConfirmed(facts, other)
+            && !facts.Log.Members[other.Member].HasFile && WitnessesOf(other).SequenceEqual([witness]));
+
     /// <summary>Says what such an accuser means, and what to do; null if there is none.</summary>
     public static string? DescribeLoneAccuser(LogFacts facts, int member)
     {
@@ -145,14 +152,17 @@ internal static class LoneVerdicts
     private static bool HasLaterContact(LogFacts facts, LogOutage outage) =>
         facts.By(outage.Member, outage.To + MaxSkew, TimeSpan.MaxValue).Any(IsAnswer);
 
-    // A refused connection shows the end of a process, whatever else is wrong with the witness.
-    private static bool HasOnlyImpairedWitnesses(LogFacts facts, LogOutage outage) => !outage.IsRefusing
+    /// <summary>Returns whether each witness of an outage loses packets itself.</summary>
+    /// <remarks>A refused connection shows the end of a process, whatever else is wrong with the witness.</remarks>
+    public static bool HasOnlyImpairedWitnesses(LogFacts facts, LogOutage outage) => !outage.IsRefusing
         && WitnessesOf(outage).All(witness => IsImpaired(facts, witness, outage));
 
     private static bool IsImpaired(LogFacts facts, int witness, LogOutage outage)
     {
         var own = facts.By(witness, outage.From - MaxSkew, outage.To + MaxSkew).ToList();
         var withoutUdp = own.Where(found => found.Kind == LogEventKind.OnlyTcpAnswered).DistinctBy(one => one.Subject);
-        return withoutUdp.Count() >= MinPeers || own.Exists(found => found.Kind == LogEventKind.SendRefused);
+        var isSuspected = own.Exists(found => found.Kind == LogEventKind.Refutation && found.Subject != outage.Member);
+        return withoutUdp.Count() >= (isSuspected ? 1 : MinPeers)
+            || own.Exists(found => found.Kind == LogEventKind.SendRefused);
     }
 }

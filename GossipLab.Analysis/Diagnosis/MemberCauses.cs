@@ -99,7 +99,7 @@ internal static class MemberCauses
         }
 
         // A member that has changed its data center rejects its own old entry too.
-        var changed = all.Where(one => one.Kind == LogEventKind.OtherDatacenter && one.Author == one.Subject)
+        var changed = facts.Events.Where(one => one.Kind == LogEventKind.OtherDatacenter && one.Author == one.Subject)
             .Select(one => one.Author).Append(member);
         int[] others = [.. own.SelectMany(one => new[] { one.Author, one.Subject }).Except(changed).Order()];
         int[] named = [.. own.Where(found => found.Author == member).Select(found => found.Subject).Distinct().Order()];
@@ -120,7 +120,8 @@ internal static class MemberCauses
         var who = former is { } old
             ? $"The agent at the address of {facts.NameOf(old)}, which started as {facts.NameOf(member)},"
             : facts.NameOf(member);
-        var crash = former is null ? exclusion.DescribeCrash(facts) : "";
+        var remarks = Outsiders.DescribeDoubt(facts, member, own)
+            + (former is null ? exclusion.DescribeCrash(facts) : "");
         var isAdmitted = kind == LogEventKind.SameId && former is null && exclusion.IsAdmitted(facts, others, own[^1]);
         var byWhom = isAdmitted ? $" by {facts.NamesOf(others)}" : "";
         var admission = isAdmitted
@@ -131,7 +132,7 @@ internal static class MemberCauses
             && facts.Next(member, LogEventKind.AddressConflict, own[^1].At) is not null;
         return new Explanation(new LikelyCause(FaultKind.Rejected, [member])
         {
-            Title = $"{who} is rejected{byWhom}: {Reason("has", "runs", "is")}.{admission}{crash}",
+            Title = $"{who} is rejected{byWhom}: {Reason("has", "runs", "is")}.{admission}{remarks}",
             Advice = kind switch
             {
                 _ when former is not null => "If its new name is a mistake, start it under the old one. Otherwise "
@@ -143,9 +144,10 @@ internal static class MemberCauses
             Period = hasOtherName && exclusion.AcceptedAt is not null
                 ? new IncidentPeriod(exclusion.From, exclusion.AcceptedAt) { MayEndEarlier = true } : default,
             For = [facts.Cite($"{LogFacts.Count(own.Count, "line")} with this reason.", own.ToHashSet().Contains)],
-        }, exclusion.Contains)
+        }, found => exclusion.Contains(found) || (SharedIds.IsOfThirdParty(found) && others.Contains(found.Subject)
+            && found.At >= own[0].At && found.At <= own[^1].At))
         {
-            Recurrence = new(Recovery.Join, $"{who} was rejected{byWhom}: {Reason("had", "ran", "was")}.{crash}"),
+            Recurrence = new(Recovery.Join, $"{who} was rejected{byWhom}: {Reason("had", "ran", "was")}.{remarks}"),
         };
     }
 
@@ -159,7 +161,7 @@ internal static class MemberCauses
         }
 
         var outsider = Outsiders.Find(facts, lines);
-        var ofPairs = lines.FindAll(found => found is not { Kind: LogEventKind.SameId, Number: SharedIds.ListedTwice });
+        var ofPairs = lines.FindAll(found => !SharedIds.IsOfThirdParty(found));
         if (Outsiders.IsNewcomer(facts, outsider, ofPairs) && !Outsiders.IsAccepted(facts, outsider, lines))
         {
             return outsider;

@@ -70,11 +70,21 @@ internal static class Outsiders
         return company >= peers.Count;
     }
 
-    /// <summary>Returns whether both parties of a join are rejected by the same member as they meet.</summary>
+    /// <summary>Returns a further sentence if another member can be the odd one just as well.</summary>
+    public static string DescribeDoubt(LogFacts facts, int member, List<LogEvent> lines)
+    {
+        var isOpen = lines[0].Kind == LogEventKind.SameId
+            ? lines.TrueForAll(found => SharedIds.IsOfThirdParty(found) && found.Author != member)
+            : PeersOf(member, lines).ToList() is [var peer] && !IsAccepted(facts, peer, lines);
+        return isOpen && !facts.Log.Members[member].IsAddress
+            ? " These lines do not tell which of the two has the wrong setting." : "";
+    }
+
+    /// <summary>Returns whether both parties of a join are of another data center than the same third.</summary>
     public static bool HaveMetEachOther(LogFacts facts, LogEvent join)
     {
         var lines = facts.Within(join.At - Moment, join.At + Moment)
-            .Where(found => found.Kind is LogEventKind.OtherDatacenter or LogEventKind.KeyMismatch).ToList();
+            .Where(found => found.Kind == LogEventKind.OtherDatacenter).ToList();
         return PeersOf(join.Author, lines).Overlaps(PeersOf(join.Subject, lines));
     }
 

@@ -12,11 +12,32 @@ internal static class SharedIds
     private const string NewId = "delete the file node-id in its data folder, and in the image that it was copied "
         + "from, and restart it.";
 
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    // A member passes on its whole list every 30 s.
+    private static readonly TimeSpan MaxAgeOfMessage = TimeSpan.FromMinutes(1);
+
     /// <summary>Returns whether a join has failed because of two members of which its author is neither.</summary>
     public static bool IsOfBystander(LogFacts facts, LogEvent line) =>
         line is { Kind: LogEventKind.SameId, IsJoin: true, Number: ListedTwice } && line.Subject != line.Author
         && !(line.Line >= 0 && facts.Log.Texts[line.Line]
             .Contains($"'{facts.NameOf(line.Author)}'", StringComparison.Ordinal));
+
+    /// <summary>Returns whether a line names two members with one id as its author merges another list.</summary>
+    public static bool IsOfThirdParty(LogEvent line) =>
+        line is { Kind: LogEventKind.SameId, IsJoin: false, Number: ListedTwice };
+
+    /// <summary>Returns whether a line is about an old message of a member that has another id by now.</summary>
+    /// <remarks>No process lists the member whose id it has.</remarks>
+    public static bool IsOutdated(LogFacts facts, LogEvent line)
+    {
+        var own = facts.By(line.Subject, TimeSpan.MinValue, line.At).LastOf(found => found.Kind == LogEventKind.Started
+            || (found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Subject == line.Author));
+        return line.Number != ListedTwice && line.Subject != line.Author && own is { Kind: LogEventKind.Joined } join
+            && !(facts.Next(line.Author, LogEventKind.Started, join.At)?.At <= line.At + Moment)
+            && facts.Restarts.Any(start => start.Author == line.Subject && line.At - start.At <= MaxAgeOfMessage
+                && start.At <= join.At);
+    }
 
     /// <summary>Returns how to repair a member that is rejected for its id.</summary>
     public static string Advise(LogFacts facts, Exclusion exclusion)

@@ -372,6 +372,7 @@ internal static class StoppedProcesses
     private static bool MayRunInSilence(LogFacts facts, LogOutage outage) =>
         facts.Log.Members[outage.Member].IsRenamed && MajorityLosses.IsOutside(facts.By(outage.Member))
         || facts.UnconfirmedAddresses.Exists(change => change.Subject == outage.Member)
+        || LoneVerdicts.IsQuietBesideLoneWitness(facts, outage)
         || facts.By(outage.Member).LastOrDefault(found =>
             found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found)).Kind == LogEventKind.LostMajority;
 

@@ -30,7 +30,7 @@ internal static class UnjoinedMembers
                Title = $"{name} reached no other member at its start. It joined only itself, and then tries its "
                    + "contacts no more.",
                Advice = $"Tell {name} to join another member at its present address, and check that its contacts are "
-                   + "up to date. If that fails, look at its network.",
+                   + "up to date. If that fails, look at its network, and at their logs: only these tell a rejection.",
                From = absent.Since.At,
                To = facts.End,
                Period = new IncidentPeriod(absent.Since.At, Until: null),
@@ -195,13 +195,16 @@ internal static class UnjoinedMembers
             && facts.Log.Members[server].Last > start.At + StoppedProcesses.Ending;
     }
 
+    private static bool HasTriedFormerPeers(LogFacts facts, LogEvent start) => facts.Log.Side.Of(LogEventKind.Rejoining)
+        .Any(found => found.Author == start.Author && found.At >= start.At - Moment && !found.IsSecondPool);
+
     // One that joins only itself at once has no other contacts. An address without a machine fails after 3 s.
     private static IEnumerable<int> FindSelfJoined(LogFacts facts) =>
         from start in facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
         where facts.Log.Program is { ReportsProbes: true, HidesJoinSuccess: false } && !facts.Log.IsFiltered
         where Reservations.HasStartedAlone(facts, start.Author, start.At - StoppedProcesses.Ending)
         let success = FindJoinOfItself(facts, start)
-        where success?.At > start.At + Moment
+        where success?.At > start.At + Moment || (success is not null && HasTriedFormerPeers(facts, start))
         where facts.Log.Members[start.Author].First < start.At || facts.HasLeft(start.Author)
         where !facts.About(start.Author, start.At, facts.End).Any(FailedJoins.IsCompany)
         select start.Author;

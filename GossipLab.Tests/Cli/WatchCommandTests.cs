@@ -98,7 +98,8 @@ public sealed class WatchCommandTests : IDisposable
         Assert.False(wasAsked);
         Assert.Equal(ExitCode.NotWhole, code);
         Assert.Contains("outside 127.0.0.0/24 (--networks", $"{_out}", StringComparison.Ordinal);
-        Assert.Contains("members is outside the allowed networks. Not asked: ", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("Not asked: bbbbbbbb", $"{_out}", StringComparison.Ordinal);
+        Assert.DoesNotContain("No answer from", $"{_out}", StringComparison.Ordinal);
         Assert.True(stranger.Pending());
     }
 

@@ -78,10 +78,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private IReadOnlyList<string> Forgotten { get; init; } = [];
 
     // Those that run, but reply to the question with an error.
-    private IReadOnlyList<string> WithError { get; init; } = [];
+    private string[] WithError { get; init; } = [];
 
     // Those outside the allowed networks.
-    private IReadOnlyList<string> Unasked { get; init; } = [];
+    private string[] Unasked { get; init; } = [];
 
     // Of the members whose names are only ids.
     private ILookup<string, string?>? Addresses { get; init; }
@@ -149,7 +149,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         return this switch
         {
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown,
-                WithError.Count == 0 ? "No member answers." : "No member tells its state."),
+                WithError.Length == 0 ? "No member answers." : "No member tells its state."),
             _ when facts.IsOutOfSight => (VerdictKind.Unknown, OutOfSight),
             _ when facts is { MissingServers: > 0, Failed.Count: > 0 } => (VerdictKind.Down,
                 $"At least {Share(down, all, "is", "are")} down or cut off. At least {Servers(facts.MissingServers)} "

@@ -60,7 +60,7 @@ public sealed class AftermathTests
     [Fact]
     public void Writes_cannot_be_rescued_from_a_node_that_has_copied_its_successor() => Assert.Contains(
         Of(Survivors).DataWarnings,
-        warning => warning.EndsWith("gone when r3 had copied r6 at 07:59:49.", StringComparison.Ordinal));
+        warning => warning.EndsWith("gone by the time r3 had copied r6 at 07:59:49.", StringComparison.Ordinal));
 
     [Theory]
     [InlineData("redis8-replicas-lasting-partition",

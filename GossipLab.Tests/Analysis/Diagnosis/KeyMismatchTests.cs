@@ -25,13 +25,14 @@ public sealed class KeyMismatchTests
         CopiedAt(Rollout, time).Causes,
         cause => cause is { Kind: FaultKind.KeyMismatch, Period.Status: IncidentStatus.Over });
 
+    // After the restart of n2, all others accept the new key, so n1 is the odd one.
     [Fact]
-    public void Each_mismatch_begins_after_the_restart_of_its_member_and_ends_with_the_last_restart()
+    public void Each_mismatch_begins_after_a_restart_and_ends_with_the_last_restart()
     {
         var diagnosis = Of(Rollout);
 
         Assert.Equal(
-            ["n5 03:41:34 03:44:20", "n4 03:42:16 03:44:20", "n3 03:42:58 03:44:20", "n2 03:43:42 03:44:20"],
+            ["n5 03:41:34 03:44:20", "n4 03:42:16 03:44:20", "n3 03:42:58 03:44:20", "n1 03:43:42 03:44:20"],
             diagnosis.Incidents.Where(one => one.Kind == FaultKind.KeyMismatch).Select(one =>
                 $"{one.Title[..2]} {Write(one.Period.From)} {Write(one.Period.Until.GetValueOrDefault())}"));
 

@@ -27,7 +27,8 @@ internal static class LogSamples
 
     /// <summary>Returns the diagnosis of the logs of only some members of such a recording.</summary>
     public static ClusterDiagnosis OfOnly(string recording, params string[] members) =>
-        Diagnose(TextOf(LinesOf($"sequences/{recording}").Where(line => members.Contains(line.Author))));
+        Diagnose(Regex.Split(Read($"sequences/{recording}"), @"(?m)^(?===> \S+ <==$)")
+            .Where(part => members.Any(member => part.StartsWith($"==> {member} <==", StringComparison.Ordinal))));
 
     /// <summary>Returns the diagnosis of such a recording as it was before a time such as "23:58:00".</summary>
     public static ClusterDiagnosis CopiedAt(string recording, string time) => Diagnose(TextOf(

@@ -24,6 +24,7 @@ public sealed class SomeLogsTests
             from diagnosis in OfEachPair(recording)
             from cause in diagnosis.Causes
             where cause.Kind is FaultKind.KeyMismatch or FaultKind.Rejected
+            where !cause.Title.Contains("do not tell which of the two", StringComparison.Ordinal)
             from member in cause.Members
             select diagnosis.Log.Members[member].Name;
 
@@ -72,6 +73,31 @@ public sealed class SomeLogsTests
     [Fact]
     public void Primaries_that_have_forgotten_a_dead_one_are_not_said_to_lack_a_majority() => Assert.Contains(
         "Most primaries in these logs seem to run", Of("redis-primary-is-killed-and-forgotten").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void An_empty_log_shows_no_end_if_its_only_accuser_misses_others_too() =>
+        Assert.Empty(OfOnly("consul-four-seconds-with-an-empty-log", "n2", "n6").Causes);
+
+    // Its id is that of n1. Only n1 writes that.
+    [Fact]
+    public void A_server_that_reaches_none_of_its_former_peers_has_not_rejoined() => Assert.Contains(
+        "n2 was started again, but has not rejoined",
+        Of("consul-rejected-server-joins-only-itself").State?.Headline);
+
+    [Fact]
+    public void An_old_message_does_not_keep_a_copied_id_going_on() => Assert.DoesNotContain(
+        Of("consul-old-conflict-arrives-after-a-new-id").Causes,
+        one => one.Title.Contains("node id of n1", StringComparison.Ordinal) && one.Period.Until is null);
+
+    [Fact]
+    public void A_server_that_has_got_a_snapshot_knows_a_leader() => Assert.DoesNotContain(
+        "writes may fail", OfOnly("consul-empty-servers-follow-a-recovered-one", "n1").State?.Text);
+
+    // It was frozen while the others took 30 keys.
+    [Fact]
+    public void A_recovery_on_a_server_that_had_been_away_gets_a_warning() => Assert.Contains(
+        Of("consul-stale-survivor-is-recovered").Rescues,
+        note => note.Contains("had been missed by n1 and n3 since 03:24:00", StringComparison.Ordinal));
 
     // Its primary had restarted empty. The replica had the only copy of 172 keys.
     [Fact]
