@@ -70,7 +70,8 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
 
     /// <summary>Returns whether a join is no return: rejected members can still meet each other.</summary>
     public static bool StaysOutside(LogFacts facts, int member, LogEvent join) =>
-        LacksServer(facts, member, join.At) || Outsiders.HaveMetEachOther(facts, join);
+        LacksServer(facts, member, join.At) || Outsiders.HaveMetEachOther(facts, join)
+        || Outsiders.IsAloneWith(facts, member, join);
 
     private static bool LacksServer(LogFacts facts, int member, TimeSpan at) =>
         facts.Log.Members[member].Last >= at - Start && facts.Log.ServerSearches

@@ -58,7 +58,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
                     && !(isComplete && found.At < end.At)));
             if (end.Kind != LogEventKind.Stopped)
             {
-                next ??= FindKnown(facts, won.Author, end.At);
+                next ??= FindSignOfLeader(facts, won.Author, end.At);
             }
 
             if (next is not { } election)
@@ -191,8 +191,11 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
     /// <summary>Returns the first line after a time in which a server names its leader; null for none.</summary>
     public static LogEvent? FindKnown(LogFacts facts, int server, TimeSpan after) =>
-        SignsOfLeader.SelectMany(facts.Log.Side.Of).Where(found => found.Author == server && found.At > after)
-            .OrderBy(found => found.At).FirstOrNull();
+        facts.Log.KnownLeaders.FirstOf(found => found.Author == server && found.At > after);
+
+    private static LogEvent? FindSignOfLeader(LogFacts facts, int server, TimeSpan after) => SignsOfLeader
+        .SelectMany(facts.Log.Side.Of).Where(found => found.Author == server && found.At > after)
+        .OrderBy(found => found.At).FirstOrNull();
 
     /// <summary>Returns whether a time in which a member found no leader lies within this one.</summary>
     public bool Covers(TimeSpan from, TimeSpan to) => from >= From - Moment && !(to > Election?.At + Spreading);

@@ -98,9 +98,7 @@ internal static class MemberCauses
             return SharedIds.ExplainBystander(facts, member, concerning);
         }
 
-        // A member that has changed its data center rejects its own old entry too.
-        var changed = facts.Events.Where(one => one.Kind == LogEventKind.OtherDatacenter && one.Author == one.Subject)
-            .Select(one => one.Author).Append(member);
+        var changed = FindChanged(facts, member, all).Append(member);
         int[] others = [.. own.SelectMany(one => new[] { one.Author, one.Subject }).Except(changed).Order()];
         int[] named = [.. own.Where(found => found.Author == member).Select(found => found.Subject).Distinct().Order()];
         var clone = facts.By(member).LastOf(found => found.Kind == kind && found.Subject != member)?.Subject;
@@ -149,6 +147,17 @@ internal static class MemberCauses
         {
             Recurrence = new(Recovery.Join, $"{who} was rejected{byWhom}: {Reason("had", "ran", "was")}.{remarks}"),
         };
+    }
+
+    // A member that has changed its data center rejects its own old entry, and those of others that have changed it.
+    private static IEnumerable<int> FindChanged(LogFacts facts, int member, List<LogEvent> all)
+    {
+        var lines = all.FindAll(one => one.Kind == LogEventKind.OtherDatacenter);
+        var first = lines.FirstOf(one => one.Concerns(member))?.At;
+        var ofOthers = lines.FindAll(one => !one.Concerns(member) && !one.IsJoin && one.At <= first + Skew);
+        return ofOthers.Select(one => one.Subject).Distinct()
+            .Where(other => Outsiders.IsNewcomer(facts, other, ofOthers))
+            .Concat(lines.Where(one => one.Author == one.Subject).Select(one => one.Author));
     }
 
     // It is the one whose join fails, or that rejects others since its start. Without its log, the others name it.

@@ -46,7 +46,7 @@ internal static class Outsiders
 
         var known = facts.By(member, TimeSpan.MinValue, start.At - Moment)
             .Where(found => found.Kind == LogEventKind.Joined).Select(found => found.Subject).ToHashSet();
-        return known.Count == 0 || known.Overlaps(PeersOf(member, lines));
+        return known.Count == 0 ? first.At - start.At <= 2 * Moment : known.Overlaps(PeersOf(member, lines));
     }
 
     /// <summary>Returns whether a member had more on its side than against it, at its first rejection.</summary>
@@ -73,9 +73,14 @@ internal static class Outsiders
     /// <summary>Returns a further sentence if another member can be the odd one just as well.</summary>
     public static string DescribeDoubt(LogFacts facts, int member, List<LogEvent> lines)
     {
-        var isOpen = lines[0].Kind == LogEventKind.SameId
-            ? lines.TrueForAll(found => SharedIds.IsOfThirdParty(found) && found.Author != member)
-            : PeersOf(member, lines).ToList() is [var peer] && !IsAccepted(facts, peer, lines);
+        var isOpen = (lines[0].Kind, PeersOf(member, lines).ToList()) switch
+        {
+            (LogEventKind.SameId, _) when lines.TrueForAll(SharedIds.IsOfThirdParty) => true,
+            (LogEventKind.SameId, [var peer]) => !lines.Exists(found => found.IsJoin)
+                && !facts.By(member).Concat(facts.By(peer)).Any(found => found.Kind == LogEventKind.Started),
+            (_, [var peer]) => !IsAccepted(facts, peer, lines),
+            _ => false,
+        };
         return isOpen && !facts.Log.Members[member].IsAddress
             ? " These lines do not tell which of the two has the wrong setting." : "";
     }
@@ -86,6 +91,16 @@ internal static class Outsiders
         var lines = facts.Within(join.At - Moment, join.At + Moment)
             .Where(found => found.Kind == LogEventKind.OtherDatacenter).ToList();
         return PeersOf(join.Author, lines).Overlaps(PeersOf(join.Subject, lines));
+    }
+
+    /// <summary>Returns whether a member has met only another that is rejected for its id since its start.</summary>
+    public static bool IsAloneWith(LogFacts facts, int member, LogEvent join)
+    {
+        var other = join.Author == member ? join.Subject : join.Author;
+        return facts.By(other, TimeSpan.MinValue, join.At).LastOf(one => one.Kind == LogEventKind.Started) is { } start
+            && facts.Within(start.At, join.At).Any(found => found.Kind == LogEventKind.SameId && found.Concerns(other))
+            && facts.By(other, start.At, join.At + Moment).All(found => found.Subject == member
+                || found.Subject == other || found is not { Kind: LogEventKind.Joined, IsSecondPool: false });
     }
 
     private static HashSet<int> PeersOf(int member, IEnumerable<LogEvent> lines) =>

@@ -24,6 +24,7 @@ internal static class RaftServers
     private const int MaxFailures = 200;
     private const int FirstLines = 10; // Nearly each line of a server shows its role.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxUntilVote = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(20);
     private static readonly PhraseSearch OfServer = new(ProgramCatalog.Logs.SelectMany(log => log.ServerMarks));
@@ -348,9 +349,20 @@ internal static class RaftServers
     public static bool IsOfLeader(LogEvent found) =>
         found.Kind is LogEventKind.LeadershipAcquired or LogEventKind.LeadershipLost;
 
-    private static string DescribeSequel(LogFacts facts, LogEvent addition) => facts.Log.Side
-        .Of(LogEventKind.VoterRemoved)
-        .FirstOf(one => one.At > addition.At && RaftMembers.Lack(facts, one, addition.Subject)) is { } removal
-        ? $"was removed again at {facts.TimeOf(removal.At)}."
-        : "no known line gives it one. That needs a leader, and then usually takes up to 30 s.";
+    private static string DescribeSequel(LogFacts facts, LogEvent addition)
+    {
+        if (facts.Log.Side.Of(LogEventKind.VoterRemoved)
+            .FirstOf(one => one.At > addition.At && RaftMembers.Lack(facts, one, addition.Subject)) is { } removal)
+        {
+            return $"was removed again at {facts.TimeOf(removal.At)}.";
+        }
+
+        // After another server had run with its id, a plain restart did not end that (Consul 1.7.3, one run).
+        var isStuck = facts.Vacancies is not [.., { Election: null }] && facts.Log.Elections.Any(found =>
+            found.Kind == LogEventKind.LeaderMissing && found.Author == addition.Subject
+            && found.At - addition.At > MaxUntilVote);
+        var repair = !isStuck ? "" : " It still found no leader minutes later. If the others have one, and reach it, "
+            + $"let {facts.NameOf(addition.Subject)} leave (consul leave), and start it again.";
+        return $"no known line gives it one. That needs a leader, and then usually takes up to 30 s.{repair}";
+    }
 }

@@ -22,7 +22,10 @@ internal static class StaleRecoveries
                 .Where(other => recovered.All(server => FindLastingMiss(facts, other, server, last.At) is not null))
                 .Order(),
         ];
-        if (ahead.Length == 0 || facts.Servers.Count - recovered.Length <= facts.Servers.Count / 2)
+
+        // Servers that lead on, or again, have a warning of their own.
+        var haveLed = RivalLeaders.Find(facts) is not null || LoneLeaders.DescribeLoss(facts).Any();
+        if (ahead.Length == 0 || haveLed || 2 * recovered.Length >= facts.Servers.Count)
         {
             yield break;
         }

@@ -92,14 +92,15 @@ public sealed class WatchCommandTests : IDisposable
 
         var code = await RunAsync(line);
         var wasAsked = stranger.Pending();
+        var first = $"{_out}";
         await RunAsync([.. line, "--networks", "127.0.9.0/24"]);
         File.Delete(file);
 
         Assert.False(wasAsked);
         Assert.Equal(ExitCode.NotWhole, code);
         Assert.Contains("outside 127.0.0.0/24 (--networks", $"{_out}", StringComparison.Ordinal);
-        Assert.Contains("Not asked: bbbbbbbb", $"{_out}", StringComparison.Ordinal);
-        Assert.DoesNotContain("No answer from", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("Not asked: bbbbbbbb", first, StringComparison.Ordinal);
+        Assert.DoesNotContain("No answer from", first, StringComparison.Ordinal);
         Assert.True(stranger.Pending());
     }
 

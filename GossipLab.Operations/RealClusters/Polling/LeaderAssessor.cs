@@ -108,7 +108,7 @@ internal sealed class LeaderAssessor
         [] => new(VerdictKind.Down, $"The servers{_place} have no leader. Writes fail."),
         [_, _, ..] => new(VerdictKind.Disagree, $"The servers{_place} name different leaders."),
         [var leader] when IsSilent(leader) =>
-            new(VerdictKind.Unknown, $"The servers{_place} name a leader that does not answer."),
+            new(VerdictKind.Unknown, $"The servers{_place} name a leader that {DescribeSilence(leader)}."),
         _ when _answering.Exists(server => server.Leader is null) =>
             new(VerdictKind.Disagree, $"Not all servers{_place} have a leader."),
         _ when FindNonPeers().Count > 0 => new(VerdictKind.Disagree, $"Not all servers{_place} are Raft peers."),
@@ -151,6 +151,9 @@ internal sealed class LeaderAssessor
     private bool IsSilent(string leader) => Find(leader) is { } known
         ? !known.Member.Answers : _running.TrueForAll(server => _peers.Contains(server.Address));
 
+    // Only listed members are asked, so such a leader can be well.
+    private string DescribeSilence(string leader) => Find(leader) is null ? "is no listed member" : "does not answer";
+
     private List<ServerReading> FindNonPeers() => _peers.Count > 0 && _peers.All(peer => Find(peer) is not null)
         ? _running.FindAll(server => !_peers.Contains(server.Address)) : [];
 
@@ -170,7 +173,7 @@ internal sealed class LeaderAssessor
         }
 
         var name = Find(leader)?.Member.Name ?? leader;
-        var silence = IsSilent(leader) ? " (which does not answer)" : "";
+        var silence = IsSilent(leader) ? $" (which {DescribeSilence(leader)})" : "";
         return $"The leader{_place} is {name}{silence} according to {NamesOf(servers)}.";
     }
 

@@ -348,6 +348,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Doubters = tally.Others - tally.Alive,
             DoubtsAllOthers = tally.Answers && Enumerable.Range(0, cluster.Count)
                 .All(other => other == member || cluster.BeliefOf(member, other).Belief != ObservedBelief.Alive),
+            LacksOthers = tally.Answers && Enumerable.Range(0, cluster.Count).Any(other =>
+                cluster.AnswerOf(other) is not null && cluster.BeliefOf(member, other).Belief == ObservedBelief.Absent),
             IsSuspected = tally.Suspect > 0,
             HasFailed = fate == Fate.Failed,
             HasLeft = fate == Fate.Left,

@@ -100,7 +100,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         var known = members.Count(member => member.Condition != MemberCondition.Gone) + facts.Failed.Count;
 
         // Of a member that the cluster only remembers as failed, the role is unknown. It can be one of the servers.
-        var missing = Math.Max(0, Math.Max(facts.Expected - known, facts.MissingServers - facts.Failed.Count));
+        // So can a member that is listed in a wrong datacenter.
+        var strays = members.Count - LoneMembers.WithoutStray(members).Count();
+        var unlisted = facts.MissingServers - facts.Failed.Count - strays;
+        var missing = Math.Max(0, Math.Max(facts.Expected - known, unlisted));
         var verdict = None with
         {
             Expected = known + missing,
@@ -235,6 +238,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             ? $"{one} and {other} miss each other, and the others miss neither: check the network between the two."
             : null,
         LoneViewNote(members) ?? MinorityNote(members, facts),
+        CutOffNote(members, facts) is null ? ShortListNote(members, facts) : null,
         facts.AreAllSlotsServed && members.Any(member => member.Condition == MemberCondition.Down)
             ? "Every slot has a primary that answers." : null,
         Sentence("Primaries without a working replica:",
@@ -343,6 +347,16 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static string? SilenceNote(IReadOnlyList<MemberReading> members) => members
         .Where(member => member.Condition == MemberCondition.Silent).Select(member => member.Refusal).Distinct()
         .ToList() is [{ } problem] ? $"Why the question of GossipLab failed: {problem.TrimEnd('.')}." : null;
+
+    // The disputed members are those that are missing from a list. The fault is often at the one that has the list.
+    private static string? ShortListNote(IReadOnlyList<MemberReading> members, ClusterFacts facts)
+    {
+        string[] names = [.. members.Where(member => member.LacksOthers).Select(member => member.Name)];
+        var isFew = names.Length > 0 && 2 * names.Length < members.Count(member => member.Answers);
+        return !isFew || !facts.HasServers || !members.Any(member => member.Condition == MemberCondition.Disputed)
+            ? null : $"Not all members are listed by {Join(names)}. Unless that follows a start, the fault can be "
+                + "there, as with a copied node id: give the logs of all members to diagnose.";
+    }
 
     // A member that is cut off takes all others for failed, and whoever asks it can be on its side.
     private static string? LoneViewNote(IReadOnlyList<MemberReading> members) =>

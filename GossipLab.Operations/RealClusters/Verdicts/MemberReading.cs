@@ -59,6 +59,9 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Whether it answers, and believes no other member alive.</summary>
     internal bool DoubtsAllOthers { get; init; }
 
+    /// <summary>Whether it answers, and does not list another member that has answered.</summary>
+    internal bool LacksOthers { get; init; }
+
     /// <summary>Whether a member that answers suspects it.</summary>
     public bool IsSuspected { get; init; }
 

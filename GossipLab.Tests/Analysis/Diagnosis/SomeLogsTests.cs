@@ -49,6 +49,21 @@ public sealed class SomeLogsTests
         Of("consul-servers-restart-beside-a-clone").Causes, one => one.Kind == FaultKind.Rejected);
 
     [Fact]
+    public void Two_agents_with_copied_ids_that_meet_only_each_other_are_not_back() => Assert.DoesNotContain(
+        Of("consul-two-clones-form-an-island").Causes,
+        one => one is { Kind: FaultKind.Rejected, Period.Status: IncidentStatus.Over });
+
+    [Fact]
+    public void A_server_that_stays_without_a_vote_and_a_leader_is_told_to_leave() => Assert.Contains(
+        "let n2 leave (consul leave), and start it again",
+        Of("consul-original-of-a-copied-server-gets-no-vote").State?.Text);
+
+    [Fact]
+    public void Tails_do_not_tell_a_copy_from_its_original() => Assert.EndsWith(
+        "These lines do not tell which of the two has the wrong setting.",
+        Assert.Single(TailsOf("consul-servers-restart-beside-a-clone", 5).Causes).Title);
+
+    [Fact]
     public void A_wrong_key_that_remains_in_the_WAN_pool_is_not_over() => Assert.Null(
         Assert.Single(Of("consul-wan-key-is-reported-a-minute-later").Causes).Period.Until);
 

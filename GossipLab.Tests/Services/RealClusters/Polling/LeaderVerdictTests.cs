@@ -250,7 +250,7 @@ public sealed class LeaderVerdictTests
 
     [Fact]
     public void A_leader_that_is_no_member_is_not_healthy() => Assert.StartsWith(
-        "Unknown: The servers name a leader that does not answer.", Lasting(Names(7), Names(7), Names(7)));
+        "Unknown: The servers name a leader that is no listed member.", Lasting(Names(7), Names(7), Names(7)));
 
     [Fact]
     public void Raft_may_use_other_addresses_than_gossip()

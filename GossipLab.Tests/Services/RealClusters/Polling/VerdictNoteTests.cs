@@ -23,6 +23,30 @@ public sealed class VerdictNoteTests
         Assert.Equal("1 of 2 members replies to GossipLab with an error. Only an error from n2.", verdict.Summary);
     }
 
+    // n1 ran with the node id of n3, which was the leader and healthy.
+    [Fact]
+    public void A_member_that_lacks_another_in_its_list_is_named_beside_the_disputed_one()
+    {
+        var copy = Answering with { Name = "n1", LacksOthers = true };
+        var original = new MemberReading("n3", MemberCondition.Disputed) { Doubters = 1 };
+
+        var verdict = ClusterVerdict.Of([copy, original, Answering], new ClusterFacts { HasServers = true });
+
+        Assert.Contains("Not all members are listed by n1.", verdict.Text);
+    }
+
+    [Fact]
+    public void A_server_in_a_wrong_datacenter_is_not_counted_again_as_a_missing_one()
+    {
+        var doubted = new MemberReading("n1", MemberCondition.Disputed) { Doubters = 1, Zone = "dc1" };
+        var stray = Answering with { DoubtsAllOthers = true, Zone = "dc2" };
+
+        var verdict = ClusterVerdict.Of(
+            [doubted, doubted with { Name = "n2" }, stray], new ClusterFacts { HasServers = true, MissingServers = 1 });
+
+        Assert.Equal(3, verdict.Expected);
+    }
+
     [Fact]
     public void The_only_member_that_answers_may_be_the_one_that_is_cut_off()
     {
