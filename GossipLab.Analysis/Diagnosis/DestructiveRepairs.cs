@@ -95,7 +95,8 @@ internal static class DestructiveRepairs
         var open = diagnosis.Incidents.Where(IsOpen).ToList();
         var isTold = open.Count > 0 && open.TrueForAll(HasOwnRescue);
         return !isTold && diagnosis.State is { } state && (isPartial || HasEndedPrimary(facts, state))
-            && state.Absent.Any(one => MayHaveLastKeys(facts, state, one));
+            && state.Absent.Where(one => open.Count > 0 || one.Kind != Absence.Removed)
+                .Any(one => MayHaveLastKeys(facts, state, one));
     }
 
     // One without a log can have restarted without its keys, of which no other log need tell.

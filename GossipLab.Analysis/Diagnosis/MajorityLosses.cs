@@ -40,6 +40,12 @@ internal static class MajorityLosses
         .Where(found => found.At < at && (found.Kind == LogEventKind.Available || IsRefusal(found)))
         .Select(IsRefusal).LastOrDefault();
 
+    /// <summary>Returns whether what nodes refuse at the end of the logs can follow from an event at a time.</summary>
+    public static bool MayRefuseSince(LogFacts facts, EndState state, TimeSpan at) => state.MayLackMembers
+        && (state.Refusing.Count == 0
+            || state.Refusing.Any(member => facts.Next(member, LogEventKind.Available, at) is null
+                && !(facts.By(member).LastOf(IsRefusal)?.At > at + Together)));
+
     /// <summary>Returns whether a node goes on to serve after the verdict at which another begins to refuse.</summary>
     /// <remarks>Each node has its own setting for whether it needs all slots to be served.</remarks>
     public static bool OthersServeOn(LogFacts facts, LogEvent refusal) =>

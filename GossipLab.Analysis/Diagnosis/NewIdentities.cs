@@ -179,11 +179,10 @@ internal static class NewIdentities
         }
 
         int[] old = [.. pairs.Select(pair => pair.Old).Distinct().Order()];
-        var since = old.Length == state.Absent.Count ? "since" : $"after {facts.NamesOf(old)} had failed";
         int[] added = [.. pairs.Select(pair => pair.New).Distinct()];
         var nodes = added.Length == 1 ? "a new node" : "new nodes";
         var what = HasSpare(facts, pairs) ? "got a place in a shard" : $"joined as {nodes}";
-        return $"{facts.NamesOf(added)} {what} {since}. If that "
+        return $"{facts.NamesOf(added)} {what} after {facts.NamesOf(old)} had failed. If that "
             + "was a replacement and the failed id was forgotten, no line shows it, and that failure is over.";
     }
 
@@ -192,7 +191,8 @@ internal static class NewIdentities
     {
         var pairs = FindSuccessors(facts, state).FindAll(pair => incident.Affected.Contains(pair.Old));
         int[] added = [.. pairs.Select(pair => pair.New).Distinct()];
-        if (added.Length < incident.Affected.Count || pairs.Count == 0 || state.MayLackMembers
+        if (added.Length < incident.Affected.Count || pairs.Count == 0
+            || MajorityLosses.MayRefuseSince(facts, state, incident.To)
             || incident.Affected.Except(pairs.Select(pair => pair.Old)).Any())
         {
             return incident;

@@ -38,8 +38,8 @@ internal static class Outsiders
     public static bool IsNewcomer(LogFacts facts, int member, List<LogEvent> lines)
     {
         if (lines.FirstOf(found => found.Concerns(member)) is not { } first
-            || facts.Next(member, LogEventKind.Started, first.At - FirstContact) is not { } start
-            || start.At > first.At + Moment)
+            || facts.By(member, first.At - FirstContact, first.At + Moment)
+                .LastOf(found => found.Kind == LogEventKind.Started) is not { } start)
         {
             return false;
         }
@@ -53,7 +53,7 @@ internal static class Outsiders
     /// <remarks>That tells nothing about an id: a copy can be admitted too.</remarks>
     public static bool IsAccepted(LogFacts facts, int member, List<LogEvent> lines)
     {
-        var own = lines.FindAll(found => found.Concerns(member));
+        var own = facts.Log.Members[member].HasLog ? lines.FindAll(found => found.Concerns(member)) : [];
         if (own is [] or [{ Kind: LogEventKind.SameId }, ..])
         {
             return false;
@@ -73,9 +73,10 @@ internal static class Outsiders
     /// <summary>Returns a further sentence if another member can be the odd one just as well.</summary>
     public static string DescribeDoubt(LogFacts facts, int member, List<LogEvent> lines)
     {
-        var isOpen = (lines[0].Kind, PeersOf(member, lines).ToList()) switch
+        var ofPairs = lines.FindAll(found => !SharedIds.IsOfThirdParty(found));
+        var isOpen = (lines[0].Kind, PeersOf(member, ofPairs).ToList()) switch
         {
-            (LogEventKind.SameId, _) when lines.TrueForAll(SharedIds.IsOfThirdParty) => true,
+            _ when ofPairs.Count == 0 => true,
             (LogEventKind.SameId, [var peer]) => !lines.Exists(found => found.IsJoin)
                 && !facts.By(member).Concat(facts.By(peer)).Any(found => found.Kind == LogEventKind.Started),
             (_, [var peer]) => !IsAccepted(facts, peer, lines),

@@ -132,9 +132,10 @@ internal static class Removals
     /// <summary>Ends the incident of an id without a log when it was forgotten, unless nodes refuse commands.</summary>
     public static LikelyCause EndWithForget(LogFacts facts, LikelyCause incident, EndState state)
     {
-        if (incident is not { Members: [var member], Period.Until: null } || state.MayLackMembers
+        if (incident is not { Members: [var member], Period.Until: null }
             || facts.OutagesOf(member).LastOrDefault() is not { } outage
-            || FindAny(facts, outage) is not { Kind: LogEventKind.Forgotten } request)
+            || FindAny(facts, outage) is not { Kind: LogEventKind.Forgotten } request
+            || MajorityLosses.MayRefuseSince(facts, state, request.At))
         {
             return incident;
         }

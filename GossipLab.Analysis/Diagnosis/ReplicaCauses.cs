@@ -182,6 +182,13 @@ internal static class ReplicaCauses
     public static string AdviseOnVotes(LogFacts facts, int replica)
     {
         var since = facts.By(replica).LastOf(found => found.IsFailure)?.At ?? facts.End;
+        if (facts.Log.ForgetRequests.LastOf(found => found.Subject == replica) is { } request
+            && facts.End - request.At <= ProblemPeriod.Pause)
+        {
+            return $"CLUSTER FORGET was run for {facts.NameOf(replica)} at {facts.TimeOf(request.At)}. Primaries that "
+                + $"do not list it give it no vote, also for FORCE: run CLUSTER MEET with them there. {VoteAdvice}";
+        }
+
         var voters = facts.About(replica, since - Moment, facts.End).Where(found => Votes.IsVote(facts.Log, found))
             .Select(found => found.Author).Distinct().Order().ToList();
         var primaries = facts.Authors.Count(member => IsPrimary(facts, member));

@@ -31,12 +31,16 @@ internal static class SharedIds
     /// <remarks>No process lists the member whose id it has.</remarks>
     public static bool IsOutdated(LogFacts facts, LogEvent line)
     {
-        var own = facts.By(line.Subject, TimeSpan.MinValue, line.At).LastOf(found => found.Kind == LogEventKind.Started
-            || (found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Subject == line.Author));
-        return line.Number != ListedTwice && line.Subject != line.Author && own is { Kind: LogEventKind.Joined } join
-            && !(facts.Next(line.Author, LogEventKind.Started, join.At)?.At <= line.At + Moment)
-            && facts.Restarts.Any(start => start.Author == line.Subject && line.At - start.At <= MaxAgeOfMessage
-                && start.At <= join.At);
+        var recent = facts.By(line.Subject, line.At - MaxAgeOfMessage, line.At);
+        if (line.Number == ListedTwice || line.Subject == line.Author
+            || recent.LastOf(found => found.Kind == LogEventKind.Started) is not { } start)
+        {
+            return false;
+        }
+
+        var join = recent.FirstOf(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }
+            && found.Subject == line.Author && found.At >= start.At);
+        return join is { } met && !(facts.Next(line.Author, LogEventKind.Started, met.At)?.At <= line.At + Moment);
     }
 
     /// <summary>Returns how to repair a member that is rejected for its id.</summary>

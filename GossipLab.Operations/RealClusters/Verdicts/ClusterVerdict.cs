@@ -249,7 +249,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         DataNotes.DescribeLoss(facts),
         facts.Doubt,
         CutOffNote(members, facts) is null ? SidesNote(facts) : null,
-        missing + facts.Failed.Count > 0 || members.Any(member => member.HasFailed) ? ShortageNote(facts) : null,
+        missing + facts.MissingServers + facts.Failed.Count > 0 || members.Any(member => member.HasFailed)
+            ? ShortageNote(facts) : null,
         .. WorstFirst(facts.Leaders).Select(finding => finding.Note).Where(note => note.Length > 0).Take(MaxNames),
         MissingNote(facts, missing),
         Sentence("No longer a server:", facts.FormerServers),

@@ -114,7 +114,8 @@ public sealed class ShardStateTests
 
     [Fact]
     public void A_new_node_may_have_replaced_a_failed_one_whose_log_is_gone() => Assert.Contains(
-        "n1 joined as a new node since.", Of("redis-host-replaced-without-its-old-log").State!.Headline);
+        "n1 joined as a new node after 73b094f3 had failed.",
+        Of("redis-host-replaced-without-its-old-log").State!.Headline);
 
     [Fact]
     public void Primaries_that_refuse_connections_are_no_partition()

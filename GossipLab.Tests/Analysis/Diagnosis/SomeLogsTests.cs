@@ -114,6 +114,10 @@ public sealed class SomeLogsTests
         Of("consul-stale-survivor-is-recovered").Rescues,
         note => note.Contains("had been missed by n1 and n3 since 03:24:00", StringComparison.Ordinal));
 
+    [Fact]
+    public void A_later_outage_does_not_reopen_the_incidents_of_forgotten_nodes() => Assert.Equal(
+        "n3 stopped.", Of("valkey-outage-after-two-replacements").OngoingFirst[0].Title);
+
     // Its primary had restarted empty. The replica had the only copy of 172 keys.
     [Fact]
     public void A_replica_behind_a_cut_is_saved_first_if_the_log_of_a_primary_is_missing() =>
