@@ -261,7 +261,7 @@ internal sealed class LostConnections(LogFacts facts)
             from loss in Refusals.Concat(closed).OrderBy(one => one.At).TakeLast(MaxLosses)
             where !reasons.Of(0, loss.At - Moment, loss.At + Moment).Any(reason => IsReason(reason, loss))
                 && !facts.By(loss.Author, loss.At, loss.At + MaxDetection / 3).Any(next => IsRepair(next, loss))
-                && !ReplicationPeers.IsClosedByAuthor(facts.Log, loss) && !IsTimeout(loss)
+                && !ReplicationPeers.IsClosedByAuthor(facts.Log, loss) && !IsTimeout(loss) && !IsOfOwnPrimary(loss)
             select loss;
 
         // A spare replica moves to a primary that has lost all of its own.
@@ -276,6 +276,12 @@ internal sealed class LostConnections(LogFacts facts)
         static bool IsReason(LogEvent reason, LogEvent loss) =>
             loss.Kind == LogEventKind.ReplicaLost || reason.Kind == LogEventKind.Stopped;
     }
+
+    // A replica closes its connection as it takes over. After a cut, the old primary can notice that much later.
+    private bool IsOfOwnPrimary(LogEvent loss) => loss is { Kind: LogEventKind.ReplicaLost, Address: >= 0 }
+        && facts.By(loss.Author, TimeSpan.MinValue, loss.At)
+            .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Started)
+            is { Kind: LogEventKind.Following } request && request.Address == loss.Address;
 
     // A primary also drops a replica that has been silent for a minute. The line that says so can be missing.
     private bool IsTimeout(LogEvent loss) => loss.Kind == LogEventKind.ReplicaLost && facts.AllOutages.Any(outage =>

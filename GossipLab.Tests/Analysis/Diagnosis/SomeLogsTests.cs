@@ -118,6 +118,11 @@ public sealed class SomeLogsTests
     public void A_later_outage_does_not_reopen_the_incidents_of_forgotten_nodes() => Assert.Equal(
         "n3 stopped.", Of("valkey-outage-after-two-replacements").OngoingFirst[0].Title);
 
+    // n4 took over behind a cut, and froze. n3 noticed the close of the old connection 13 s after the repair.
+    [Fact]
+    public void A_late_close_of_an_old_connection_does_not_show_the_end_of_the_successor() => Assert.Contains(
+        Of("redis-successor-freezes-as-a-cut-ends").Causes, one => one.Kind == FaultKind.StoppedOrHung);
+
     // Its primary had restarted empty. The replica had the only copy of 172 keys.
     [Fact]
     public void A_replica_behind_a_cut_is_saved_first_if_the_log_of_a_primary_is_missing() =>
