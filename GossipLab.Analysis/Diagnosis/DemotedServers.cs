@@ -70,15 +70,16 @@ internal static class DemotedServers
             && !facts.About(member, cause.From + Restart, facts.End)
                 .Any(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Suspicion)));
 
-    /// <summary>Returns whether a line is the one in which a client lists itself as it starts.</summary>
-    public static bool IsStartOfClient(ClusterLog log, LogEvent found) =>
-        found is { Kind: LogEventKind.Joined, Line: >= 0 } && found.Subject == found.Author
-        && OfClient.IsIn(log.Texts[found.Line]);
+    /// <summary>Returns whether the text of a line shows that a client wrote it.</summary>
+    public static bool IsOfClient(ClusterLog log, LogEvent found) =>
+        found.Line >= 0 && OfClient.IsIn(log.Texts[found.Line]);
 
     private static LikelyCause? FindOf(LogFacts facts, int server)
     {
         // Only a server joins the second pool.
-        var asClient = facts.By(server).Where(found => IsStartOfClient(facts.Log, found)).ToList();
+        var asClient = facts.By(server)
+            .Where(found => found.Kind == LogEventKind.Joined && found.Subject == server)
+            .Where(found => IsOfClient(facts.Log, found)).ToList();
         var hasStart = asClient.Count > 0;
         if (!hasStart && FindLineOfClient(facts, server) is { } line)
         {
@@ -125,8 +126,9 @@ internal static class DemotedServers
 
     // A tail can lack the start.
     private static LogEvent? FindLineOfClient(LogFacts facts, int server) => facts.By(server)
-        .Concat(facts.Log.FailedRequests.Concat(facts.Log.Elections).Where(found => found.Author == server))
-        .Where(found => found.Line >= 0 && OfClient.IsIn(facts.Log.Texts[found.Line]))
+        .Concat(facts.Log.FailedRequests.Concat(facts.Log.Elections).Concat(facts.Log.Rejoins)
+            .Concat(facts.Log.ServerSearches).Where(found => found.Author == server))
+        .Where(found => IsOfClient(facts.Log, found))
         .OrderBy(found => found.At).FirstOrNull();
 
     private static bool IsStartOfServer(LogEvent found) => found

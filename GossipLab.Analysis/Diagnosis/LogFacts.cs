@@ -214,6 +214,10 @@ internal sealed class LogFacts
     /// <summary>Returns "between" two times, or "at" one if they read the same.</summary>
     public string Between(TimeSpan from, TimeSpan to) => Log.Times.Between(from, to);
 
+    /// <summary>Returns whether two addresses have claimed the name of a member.</summary>
+    public bool HasAddressConflict(int member) =>
+        About(member).Any(found => found.Kind == LogEventKind.AddressConflict);
+
     /// <summary>Returns the members that have announced the host in the address of a line.</summary>
     public IEnumerable<int> MembersAtHostOf(LogEvent found) => MembersAtHostOf(AddressOf(found));
 

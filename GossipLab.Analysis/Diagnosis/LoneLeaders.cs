@@ -215,12 +215,18 @@ internal static class LoneLeaders
         && last.Author == change.Author
         && (FindOldLeader(facts, last)?.At > change.At || FindLasting(facts).Contains(last));
 
+    /// <summary>Returns the lines in which servers took peers.json together, the last time that any did.</summary>
+    public static LogEvent[] FindLastRecovery(LogFacts facts)
+    {
+        var all = facts.Log.Side.Of(LogEventKind.PeersRecovered);
+        return Array.FindAll(all, line => all[^1].At - line.At <= ProblemPeriod.Pause);
+    }
+
     /// <summary>Tells of the last recovery from peers.json, unless a warning does.</summary>
     public static IEnumerable<string> DescribeRecovery(LogFacts facts) =>
         from line in facts.Log.Side.Of(LogEventKind.PeersRecovered).TakeLast(1)
         where FindLasting(facts).All(alone => alone.Author != line.Author)
-        let together = facts.Log.Side.Of(LogEventKind.PeersRecovered)
-            .Where(other => line.At - other.At <= ProblemPeriod.Pause).ToList()
+        let together = FindLastRecovery(facts)
         let servers = together.Select(other => other.Author).Distinct().Order().ToList()
         let risk = servers.Count > 1 && facts.AllServers.All(servers.Contains)
             ? "These are all known servers. Check that each had the same file."

@@ -193,7 +193,8 @@ internal sealed partial class MemberLinks(
         var taken = authors.OfType<string>().ToHashSet();
         foreach (var log in logs.Where(log => authors[log.Index] is null))
         {
-            if (log.LikelyName is { } name && !accused.Contains((log.Index, name)) && !taken.Contains(MemberOf(name)))
+            if (log.LikelyName is { } name && !accused.Contains((log.Index, name)) && !taken.Contains(MemberOf(name))
+                && !IsServerOf(log, name))
             {
                 authors[log.Index] = MemberOf(name);
                 _guesses.Add((LabelOf(log), MemberOf(name)));
@@ -233,6 +234,14 @@ internal sealed partial class MemberLinks(
         }
 
         return authors;
+    }
+
+    // A client adds each server that it lists, and is none of them.
+    private bool IsServerOf(LogSource log, string name)
+    {
+        var hosts = _announced.Where(one => one.Name == name).Select(one => LogAddress.Host(one.Address)).ToHashSet();
+        return events.Exists(found => found is { Kind: LogEventKind.ServerFound, Address: >= 0 }
+            && found.Author == log.Index && hosts.Contains(LogAddress.Host(addresses[found.Address])));
     }
 
     private bool HasAddressOf(LogEvent line, string id) =>

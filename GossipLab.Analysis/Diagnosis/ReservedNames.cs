@@ -92,7 +92,8 @@ internal static class ReservedNames
         var names = EventIndex.Within(facts.Log.Side.Of(LogEventKind.NameRefused), own.At - Moment, own.At + Moment)
             .Select(found => found.Subject).Distinct().ToList();
         return names is [var owner]
-            && (Namesakes.Of(facts.Log, owner) is not null || facts.Log.Members[owner].Last > own.At - Starting)
+            && (Namesakes.Of(facts.Log, owner) is not null || facts.Log.Members[owner].Last > own.At - Starting
+                || (facts.Log.Members[owner].HasLog && facts.HasAddressConflict(owner)))
             && facts.Log.Side.Of(LogEventKind.NameTaken).All(found => found.Subject != owner) ? owner : null;
     }
 
@@ -119,8 +120,7 @@ internal static class ReservedNames
         var attempts = refusals.CountBy(found => found.Author).Max(count => count.Value);
 
         // Only its restart shows that the agent with the old ID is gone.
-        var condition = facts.About(agent).Any(found => found.Kind == LogEventKind.AddressConflict)
-            || facts.Restarts.All(start => start.Author != agent)
+        var condition = facts.HasAddressConflict(agent) || facts.Restarts.All(start => start.Author != agent)
             ? "If two agents run under this name, rename the newer one. Otherwise: " : "";
         var hasEnded = facts.Next(agent, LogEventKind.Started, last + Applying) is not null
             || facts.OutagesOf(agent).Any(outage => outage.IsOpen && outage.From > last);

@@ -27,7 +27,8 @@ internal static class ReusedAddresses
             where inTurn.Count > 1
             from address in same
             select (address, inTurn)).ToDictionary();
-        var clients = log.Events.Where(found => DemotedServers.IsStartOfClient(log, found))
+        var clients = log.Events.Where(found => found.Kind == LogEventKind.Joined)
+            .Where(found => DemotedServers.IsOfClient(log, found))
             .Select(found => found.Author).Except(log.Events.Where(one => one.IsSecondPool).Select(one => one.Subject))
             .ToHashSet();
         var starts = Array.FindAll(EventIndex.AsArray(log.Events), found => found.Author == found.Subject

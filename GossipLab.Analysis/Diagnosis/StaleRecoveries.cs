@@ -9,13 +9,12 @@ internal static class StaleRecoveries
     /// <summary>Warns if servers outside the last recovery had missed each one in it, up to their own end.</summary>
     public static IEnumerable<DataWarning> Describe(LogFacts facts)
     {
-        if (facts.Log.Side.Of(LogEventKind.PeersRecovered) is not [.., var last] all)
+        if (LoneLeaders.FindLastRecovery(facts) is not [.., var last] together)
         {
             yield break;
         }
 
-        int[] recovered =
-            [.. all.Where(one => last.At - one.At <= ProblemPeriod.Pause).Select(one => one.Author).Distinct().Order()];
+        int[] recovered = [.. together.Select(one => one.Author).Distinct().Order()];
         int[] ahead =
         [
             .. facts.Servers.Except(recovered)
@@ -33,7 +32,8 @@ internal static class StaleRecoveries
         var since = recovered.Max(server => FindLastingMiss(facts, ahead[0], server, last.At)?.At).GetValueOrDefault();
         var names = facts.NamesOf(ahead);
         var hasRescue = Array.Exists(ahead, server => facts.Next(server, LogEventKind.Started, last.At) is null);
-        var rescue = hasRescue ? $"Keep the data of {names}: it can be the only copy, also after a move aside."
+        var rescue = hasRescue
+            ? $"Keep the data of {names}: it can be the only copy, even if you have moved it aside."
             : $"Keep any earlier copy of the data of {names}.";
         yield return new DataWarning(last.At, $"Data may be lost: {facts.NamesOf(recovered)} took peers.json at "
             + $"{facts.TimeOf(last.At)}, but had been missed by {names} since {facts.TimeOf(since)}. The recovered "
