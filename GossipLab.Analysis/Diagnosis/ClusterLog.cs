@@ -267,6 +267,9 @@ public sealed record LogMember(string Name)
     /// <summary>The gossip port that it has reported at its last start; null if its log lacks that.</summary>
     internal string? GossipPort { get; init; }
 
+    /// <summary>The id that it has reported at its last start; null if its log lacks that.</summary>
+    internal string? NodeId { get; init; }
+
     /// <summary>The error in its configuration, if its log has that and no line with a time; otherwise null.</summary>
     internal string? Rejection { get; init; }
 

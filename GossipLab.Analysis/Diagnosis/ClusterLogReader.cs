@@ -37,7 +37,7 @@ public sealed class ClusterLogReader
     [
         .. KnownPhrases.All.Select(phrase => phrase.Text), .. MessageGuide.All.Select(note => note.Parts[0]),
         .. LogProgram.All.SelectMany(program => program.Marks), .. LogName.BeforeOwnName, .. MessageCounter.Libraries,
-        .. RepeatedWarnings.Marks, .. OtherPorts.Marks,
+        .. RepeatedWarnings.Marks, .. OtherPorts.Marks, LogName.BeforeOwnId,
     ]);
 
     private static readonly PhraseSearch Debug = new(["[DEBUG]", "level=debug", "level\":\"debug"]);
@@ -347,6 +347,7 @@ public sealed class ClusterLogReader
         var isKnown = KnownPhrases.TryFind(line, out var message);
         var own = isKnown ? message.OwnName : LogName.FindOwn(line);
         var source = _latest[path];
+        var id = source.NextNodeId;
         if (((isKnown && time is { } at && source.IsBefore(at)) || source.IsOfAnother(own))
             && _sources.Count < MaxMembers)
         {
@@ -362,7 +363,10 @@ public sealed class ClusterLogReader
         if (own.Length is > 0 and <= LogName.MaxLength)
         {
             source.AddOwnName(own.ToString());
+            source.NodeId = id;
         }
+
+        source.NextNodeId = isKnown ? null : LogName.FindOwnId(line);
 
         if (time is null && OtherPorts.ReadOwn(line) is { } port)
         {

@@ -91,6 +91,12 @@ internal static class DemotedServers
             return null;
         }
 
+        // That can be a client under its name, beside the server.
+        if (facts.Log.Members[server].SecondLog is not null && facts.HasAddressConflict(server))
+        {
+            return null;
+        }
+
         // A start that fails has joined the second pool before.
         var failures = facts.By(server).Where(found => found.Kind == LogEventKind.StartFailed).ToList();
         var asServer = facts.About(server).Where(IsStartOfServer)

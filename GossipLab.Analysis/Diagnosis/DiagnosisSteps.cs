@@ -105,7 +105,7 @@ internal static class DiagnosisSteps
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         dated = EmptyVoters.WithOrder(facts, LastingFaultAdvice.Complete(facts, dated, state), state);
         dated = AbsentReplicas.WithRescue(facts, StaleReplicas.WithRescue(facts, dated, state), state);
-        dated = PartitionSides.WithInnerCut(facts, dated);
+        dated = SharedIds.WithCopy(facts, PartitionSides.WithInnerCut(facts, dated), state);
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 
@@ -267,7 +267,7 @@ internal static class DiagnosisSteps
         .. new LostConnections(facts).DescribeAddresses(),
         .. LostService.DescribeUnprotected(facts, state),
         .. RestartedPrimaries.DescribeUnsure(facts),
-        .. RestartedPrimaries.DescribeEmptyLoads(facts),
+        .. RestartedPrimaries.DescribeFirstLoads(facts),
         .. LoneLeaders.DescribeRecovery(facts),
         .. StreamCauses.DescribeBeside(facts, faults),
         .. OwnLines.DescribeRestarts(facts, faults),

@@ -225,6 +225,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var remarks = lone.Take(MaxRemarks).Select(loss => LoneRefusals.Describe(facts, loss)).ToList();
         if (lone.Count < refusing.Length)
         {
+            remarks.AddRange(MajorityLosses.DescribeSavedFlag(facts, refusing));
             remarks.AddRange(MajorityLosses.DescribeOwnView(facts, refusing));
             remarks.Add(Limit);
         }

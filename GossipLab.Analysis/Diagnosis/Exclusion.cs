@@ -25,9 +25,10 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
     /// <param name="lines">At least one line, in the order of time.</param>
     public static Exclusion Of(LogFacts facts, int member, List<LogEvent> lines)
     {
-        // A member at a new address lists the others, although they do not list it.
+        // A member at a new address lists the others, although they do not list it. Each pool has its own list.
         var isMutual = lines[0].Kind != LogEventKind.AddressConflict;
         var join = facts.Within(lines[^1].At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
+            && (isMutual || lines[^1].IsSecondPool || !found.IsSecondPool)
             && found.Author != found.Subject && OwnSideReturns.IsBack(facts, member, found.At)
             && ((isMutual && found.Author == member) || (found.Subject == member && !IsOfNewcomer(found)))
             && !(isMutual && StaysOutside(facts, member, found)));

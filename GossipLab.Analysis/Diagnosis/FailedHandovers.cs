@@ -145,6 +145,11 @@ internal static class FailedHandovers
     {
         var met = facts.By(won.Author, TimeSpan.MinValue, won.At)
             .LastOf(found => found != won && found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
+
+        // A tail cannot show what became of an earlier request.
+        met ??= facts.Within(won.At - ProblemPeriod.Pause, facts.Log.Members[won.Author].First ?? won.At).LastOf(
+            found => found.Kind == LogEventKind.ReplicaConnected
+                && facts.Addresses.Of(won.Author) == facts.AddressOf(found));
         var loss = facts.Within(met?.At + Moment ?? won.At - ProblemPeriod.Pause, won.At - Moment)
             .FirstOf(found => found.Kind == LogEventKind.ReplicaLost && found.Author != won.Author
                 && facts.Addresses.Of(won.Author) == facts.AddressOf(found)

@@ -324,12 +324,12 @@ internal static class LastEvidence
         var was = suspicions.Count == 1 ? "was" : "were last";
         return $"{names}{same} {was} called \"possibly failing\" {at}, which can last or end without a line";
 
-        // Only a node that hears the majority reaches a verdict.
+        // Only a node that hears the majority reaches a verdict, and it sends that to those that it reaches.
         bool IsOld(LogEvent suspicion) =>
             facts.Next(suspicion.Author, LogEventKind.LostMajority, suspicion.At) is { } loss
             && (!MajorityLosses.WasUnavailable(facts.By(loss.Author), TimeSpan.MaxValue)
-                || facts.By(loss.Author).LastOf(found => found.Kind
-                    is LogEventKind.DeclaredFailed or LogEventKind.LostMajority)?.Kind == LogEventKind.DeclaredFailed);
+                || facts.By(loss.Author).Last(found => found.IsFailure || found.Kind == LogEventKind.LostMajority)
+                    .IsFailure);
     }
 
     private static IEnumerable<LogOutage> FindVerdicts(LogFacts facts, HashSet<int> named) => facts.AllOutages

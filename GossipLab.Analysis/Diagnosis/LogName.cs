@@ -11,6 +11,9 @@ internal static class LogName
     /// <summary>Number of letters that stand for the long id of a node.</summary>
     public const int NodeIdLength = 8;
 
+    /// <summary>What agents write before their own id.</summary>
+    public const string BeforeOwnId = "Node ID: '";
+
     private static readonly SearchValues<char> Ends = SearchValues.Create(" \t\"',;\\)]|");
 
     private static readonly PhraseSearch OwnNameSearch = new(BeforeOwnName);
@@ -19,6 +22,10 @@ internal static class LogName
 
     /// <summary>What agents write before their own name. Docker's statistics have "host(id)".</summary>
     public static string[] BeforeOwnName => ["Node name: ", "NetworkDB stats "];
+
+    /// <summary>Returns the id in the greeting of an agent, just before its name; null for another line.</summary>
+    public static string? FindOwnId(ReadOnlySpan<char> line) => line.IndexOf(BeforeOwnId) is >= 0 and var start
+        && At(line[(start + BeforeOwnId.Length)..]) is { Length: > 0 and <= MaxLength } id ? id.ToString() : null;
 
     /// <summary>Returns the text up to the first character that no name contains.</summary>
     public static ReadOnlySpan<char> At(ReadOnlySpan<char> text) =>

@@ -84,6 +84,12 @@ internal sealed class LogSource(int index, string path)
     /// <summary>The gossip port in the last greeting; null if there is none.</summary>
     public string? GossipPort { get; set; }
 
+    /// <summary>The id in its last greeting; null if it has none.</summary>
+    public string? NodeId { get; set; }
+
+    /// <summary>The id in a greeting that has yet to tell the name, which can begin another log.</summary>
+    public string? NextNodeId { get; set; }
+
     /// <summary>The host in its last greeting; null if it has none. A start that fails announces no other.</summary>
     public string? GreetedHost { get; set; }
 
@@ -184,6 +190,9 @@ internal sealed class LogSource(int index, string path)
         _ownNames.Add(name);
     }
 
+    /// <summary>Records when the others accepted it under the name that belongs to another.</summary>
+    public void MarkTakeover(TimeSpan at) => Namesake = Namesake is null ? null : Namesake with { TookOver = at };
+
     /// <summary>Returns whether the name under which a member starts cannot be that of this author.</summary>
     public bool IsOfAnother(ReadOnlySpan<char> own)
     {
@@ -215,6 +224,7 @@ internal sealed class LogSource(int index, string path)
         LikelyName ??= later.LikelyName;
         OwnHost ??= later.OwnHost;
         GossipPort = later.GossipPort ?? GossipPort;
+        NodeId = later.NodeId ?? NodeId;
         GreetedHost = later.GreetedHost ?? GreetedHost;
         Trail.Append(later.Trail);
         Warnings.Append(later.Warnings);

@@ -44,10 +44,12 @@ internal sealed class LoneRefusals(ClusterLog log)
                 + "have been removed or cut off.";
         }
 
-        var flagged = facts.AllOutages.Where(outage => outage.IsOpen && (outage.From - loss.At).Duration() <= Together)
-            .Select(outage => outage.Member)
-            .Where(id => !facts.Log.Members[id].HasFile && facts.By(loss.Author).All(found => found.Subject != id))
-            .Select(facts.NameOf).ToList();
+        // The others can have cleared its flag while it still refuses for another reason.
+        var outages = facts.AllOutages.Where(outage => (outage.From - loss.At).Duration() <= Together)
+            .Where(outage => !facts.Log.Members[outage.Member].HasFile)
+            .Where(outage => facts.By(loss.Author).All(found => found.Subject != outage.Member)).ToList();
+        var hasOpen = outages.Exists(outage => outage.IsOpen);
+        var flagged = outages.Where(one => one.IsOpen == hasOpen).Select(one => facts.NameOf(one.Member)).ToList();
         if (flagged.Count > 0 && facts.Log.Members[loss.Author].IsAnonymous
             && Resets.FindLast(facts, loss.Author) is null)
         {

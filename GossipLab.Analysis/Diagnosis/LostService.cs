@@ -225,6 +225,7 @@ internal static class LostService
         var them = cause.Members.Count == 1 ? "it" : "them";
         var hasServer = cause.Members.Any(facts.Servers.Contains);
         var mayHideLoss = (isLost && facts.Servers.Exists(server => !facts.By(server).Any(IsStart)))
+            || SharedIds.IsAnyOfServer(facts)
             || facts.Restarts.Any(start => start.Number == 0 && start.At > cause.From - MaxDetection);
         var needsCopy = (mayHideLoss || facts.DataWarnings.Exists(loss => loss.At > cause.From))
             && !facts.DataWarnings.Exists(loss => loss.HasRescue); // Such a warning gets a step of its own.

@@ -11,6 +11,8 @@ internal static class MajorityLosses
 
     private const int MaxStarts = 200;
     private static readonly TimeSpan WritableDelay = TimeSpan.FromSeconds(2); // Until a primary counts the others.
+    // Twice the default timeout, and a round of pings.
+    private static readonly TimeSpan MaxSavedFlag = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan SameStep = TimeSpan.FromSeconds(0.02);
 
@@ -75,6 +77,21 @@ internal static class MajorityLosses
             > facts.Authors.Count
         select $"The others served again after a failover. If {facts.NameOf(member)} still refuses, look in "
             + "CLUSTER NODES there for a slot that it was importing, for noaddr, and for nodes that only it misses.";
+
+    /// <summary>Says if the only node that refuses has just started with a flag that others have cleared.</summary>
+    /// <remarks>Valkey 9.1.0 kept that of a primary for 35 s after its start, although all nodes ran.</remarks>
+    public static IEnumerable<string> DescribeSavedFlag(LogFacts facts, int[] refusing) =>
+        from member in refusing
+        where refusing.Length == 1
+        from start in facts.By(member).Where(found => found.Kind == LogEventKind.Started).TakeLast(1)
+        where facts.End - start.At <= MaxSavedFlag
+        from flag in facts.By(member, TimeSpan.MinValue, start.At).Where(found => found.IsFailure).TakeLast(1)
+        let returns = facts.About(flag.Subject, flag.At, facts.End)
+            .Where(found => found is { Kind: LogEventKind.Joined, IsInferred: false }).ToList()
+        where returns.Count > 0 && returns.TrueForAll(found => found.Author != member)
+        select $"{facts.NameOf(member)} had flagged {facts.NameOf(flag.Subject)} before its start at "
+            + $"{facts.TimeOf(start.At)}. Such an old flag can be the reason, and ends by itself after twice "
+            + "cluster-node-timeout from that start.";
 
     /// <summary>Returns whether nodes have missed the majority, and each of them has served since.</summary>
     public static bool IsRegained(LogFacts facts)

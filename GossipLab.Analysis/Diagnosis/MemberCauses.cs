@@ -120,10 +120,9 @@ internal static class MemberCauses
             : facts.NameOf(member);
         var remarks = Outsiders.DescribeDoubt(facts, member, own)
             + (former is null ? exclusion.DescribeCrash(facts) : "");
-        var isAdmitted = kind == LogEventKind.SameId && former is null && exclusion.IsAdmitted(facts, others, own[^1]);
-        var byWhom = isAdmitted ? $" by {facts.NamesOf(others)}" : "";
-        var admission = isAdmitted
-            ? " A server has admitted it, so the two can replace each other in the catalog." : "";
+        var admission = kind == LogEventKind.SameId && former is null
+            ? SharedIds.DescribeAdmission(facts, exclusion, others, own[^1]) : "";
+        var byWhom = admission.Length > 0 ? $" by {facts.NamesOf(others)}" : "";
 
         // An agent that is accepted under the name of another leaves its own one failed.
         var hasOtherName = facts.Log.Members[member].Namesake is not null

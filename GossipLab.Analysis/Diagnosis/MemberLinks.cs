@@ -408,6 +408,7 @@ internal sealed partial class MemberLinks(
         Silences = [.. logs.SelectMany(log => log.Silences).OrderBy(silence => silence.From)],
         IsVerbose = logs.Any(log => log.IsVerbose),
         GossipPort = logs.MaxBy(log => log.Last)?.GossipPort,
+        NodeId = logs.MaxBy(log => log.Last)?.NodeId,
         Rejection = logs.Select(log => log.HasTimes ? null : log.Rejection).FirstOrDefault(line => line is not null),
         IsUnfiltered = logs.Any(log => log.Filter.HasOtherLine),
         Shift = logs.MaxBy(log => log.Last)!.Shift,

@@ -6,7 +6,11 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Name">That name.</param>
 /// <param name="Log">Name of its log, or its path if the name is not unique.</param>
 /// <param name="Renamed">When that file goes on under another name; null if it does not.</param>
-internal sealed record Namesake(string Name, string Log, TimeSpan? Renamed);
+internal sealed record Namesake(string Name, string Log, TimeSpan? Renamed)
+{
+    /// <summary>When the others accepted it under that name, if the first agent had ended and came back.</summary>
+    public TimeSpan? TookOver { get; init; }
+}
 
 /// <summary>
 /// Names such agents after their files. Otherwise their starts, shutdowns and errors would count as those of the member
@@ -49,7 +53,12 @@ internal static class Namesakes
                 .Where(source => source is { HasTimes: true, OwnNames: [_] }).MaxBy(source => source.First);
             if (latest is not null && IsSecondAgent(facts, member, latest))
             {
+                var takeover = FindTakeover(latest, log.Members[member], names, events);
                 Rename(latest, log, sources, names, events);
+                if (takeover is { } join && latest.Namesake is not null)
+                {
+                    PassOnName(latest, join, log.Members[member], names, events);
+                }
             }
         }
 
@@ -86,6 +95,45 @@ internal static class Namesakes
             && !facts.OutagesOf(member).Any(one => one.From <= until && (one.IsOpen || one.End >= source.First))
             && !facts.About(member, source.First - Starting, until).Any(found => found.Kind == LogEventKind.Left);
         return second?.Overlaps == true || isReached;
+    }
+
+    // Returns the join with which the others have accepted the later agent, if the first one started again after it.
+    // The linked log lacks it: a join while that member is down counts as old news.
+    private static LogEvent? FindTakeover(LogSource source, LogMember first, NameTable names, List<LogEvent> events)
+    {
+        if (events.FirstOf(found => !found.IsSecondPool && IsOwnJoin(found, source, names)) is not { } own)
+        {
+            return null;
+        }
+
+        var joins = events.Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }
+            && found.Subject == own.Subject && found.At >= own.At).OrderBy(found => found.At).ToList();
+        var restart = joins.FirstOf(found => first.Sources.Contains(found.Author) && found.Address != own.Address);
+        return joins.FirstOf(found =>
+            !first.Sources.Contains(found.Author) && found.Address == own.Address && found.At < restart?.At);
+    }
+
+    // What the others write about that name is about the later agent, until it has another name or owner.
+    private static void PassOnName(
+        LogSource source, LogEvent join, LogMember first, NameTable names, List<LogEvent> events)
+    {
+        var until = events.Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }
+                && IsOfOther(found) && found.Address != join.Address)
+            .Select(found => (TimeSpan?)found.At).Append(source.Namesake?.Renamed).Min();
+        var number = names.Add(source.OwnNames[0]);
+        foreach (ref var found in CollectionsMarshal.AsSpan(events))
+        {
+            if (IsOfOther(found) && !(found.At >= until) && found.Kind != LogEventKind.AddressConflict
+                && (found.Address == join.Address || (found.Address < 0 && !found.IsSecondPool)))
+            {
+                found = found with { Subject = number };
+            }
+        }
+
+        source.MarkTakeover(join.At);
+
+        bool IsOfOther(LogEvent line) => line.Subject == join.Subject && line.At >= join.At
+            && !first.Sources.Contains(line.Author);
     }
 
     // Without the log of the first agent, the others show that it has another address.

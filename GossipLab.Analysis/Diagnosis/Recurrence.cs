@@ -222,7 +222,8 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
     {
         var start = facts.By(member).LastOf(found => found.Kind == LogEventKind.Started);
         var isListed = facts.About(member, start?.At ?? TimeSpan.MinValue, lastError)
-            .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Author != member);
+            .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Author != member
+                && !Outsiders.HaveMetEachOther(facts, found));
         return isListed ? facts.Next(member, LogEventKind.JoinSucceeded, lastError) : null;
     }
 

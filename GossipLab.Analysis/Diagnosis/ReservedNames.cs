@@ -26,7 +26,23 @@ internal static class ReservedNames
         }
 
         var last = cause.Problems.LastOf(found => found.Kind == LogEventKind.AddressConflict)?.At ?? cause.To;
-        var end = namesake.Renamed > last ? namesake.Renamed : null;
+
+        // The others remember its old name for some time.
+        var end = last - namesake.Renamed <= Starting && facts.End - last > Starting / 2 ? (TimeSpan?)last : null;
+        end = namesake.Renamed > last ? namesake.Renamed : end;
+        if (namesake.TookOver is { } at)
+        {
+            return cause with
+            {
+                Title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {namesake.Log} "
+                    + $"had been accepted under it at {facts.TimeOf(at)}, and the first one started again after that.",
+                Advice = $"{(end is null ? "" : "If it recurs: ")}Keep the agent of the log {namesake.Log} running: "
+                    + "the others list it. Stop the first one, or give it a name of its own and an empty data folder.",
+                To = last,
+                Period = cause.Period with { Until = end, LastSeen = last },
+            };
+        }
+
         var title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {namesake.Log} "
             + "started under it, while the first one ran on.";
         if (end is null && FindAcceptance(facts, member, last) is { } join)

@@ -109,16 +109,28 @@ internal static class RestartedPrimaries
         select $"{names} restarted from a snapshot{same.Key.Keys} at {same.Key.Time}, and went on as primary. If "
             + $"{who} had crashed, the writes since that snapshot are lost: check INFO keyspace.").Take(MaxTold);
 
-    /// <summary>Returns notes on primaries whose tails begin in the middle of a start, with an empty file.</summary>
-    public static IEnumerable<string> DescribeEmptyLoads(LogFacts facts) => (
-        from member in facts.Authors
-        where facts.By(member).FirstOrNull() is { Kind: LogEventKind.LoadedNothing } load
-            && facts.IsOfReplica(load) == false && ReplicaCauses.IsPrimary(facts, member)
-            && !facts.By(member).Any(found => found.Kind is LogEventKind.Following or LogEventKind.Started)
-        select $"{facts.NameOf(member)} loaded a file without keys at {facts.TimeOf(facts.By(member).First().At)}, as "
-            + "after a restart, and went on as primary. If its shard had keys, they are lost unless another of its "
-            + "nodes still has them: check INFO keyspace, and give whole logs before you bring one back.")
-        .Take(MaxTold);
+    /// <summary>Returns notes on primaries whose tails begin in the middle of a start, as they load a file.</summary>
+    public static IEnumerable<string> DescribeFirstLoads(LogFacts facts)
+    {
+        var runs = facts.Authors.Where(member => ReplicaCauses.IsPrimary(facts, member))
+            .Select(member => facts.By(member).TakeWhile(found => found.Kind != LogEventKind.Started).ToList())
+            .Where(run => run is [var first, ..] && facts.IsOfReplica(first) == false)
+            .Where(run => !run.Exists(found => found.Kind == LogEventKind.Following))
+            .ToLookup(run => run[0].Kind == LogEventKind.LoadedNothing, run => run[0]);
+        foreach (var load in runs[true].Take(MaxTold))
+        {
+            yield return $"{facts.AuthorOf(load)} loaded a file without keys at {facts.TimeOf(load.At)}, as after a "
+                + "restart, and went on as primary. If its shard had keys, they are lost unless another of its nodes "
+                + "still has them: check INFO keyspace, and give whole logs before you bring one back.";
+        }
+
+        List<LogEvent> loads = [.. runs[false].Select(first => FindFirstSnapshot(facts, first)).OfType<LogEvent>()];
+        if (loads.Count > 0)
+        {
+            yield return $"{DataLosses.ListWithTimes(facts, loads)} restarted from a snapshot, and went on as primary. "
+                + "After a crash, the writes since that snapshot are lost: check INFO keyspace.";
+        }
+    }
 
     /// <summary>Returns whether no line shows that a process has found keys on its disk.</summary>
     public static bool HasLoadedNoKeys(LogFacts facts, LogEvent start) =>
@@ -191,6 +203,16 @@ internal static class RestartedPrimaries
         select new DataWarning(won.At, $"Data may be lost: {facts.NameOf(request.Author)} and its replica "
             + $"{facts.NameOf(won.Author)} had both restarted when that one took over at {facts.TimeOf(won.At)}. The "
             + "shard has only what was on disk, so the writes since its last snapshot are gone. Check INFO keyspace.");
+
+    // A replica that needs no copy had no more than the snapshot.
+    private static LogEvent? FindFirstSnapshot(LogFacts facts, LogEvent first)
+    {
+        var isResumed = facts.Next(first.Author, LogEventKind.ReplicaConnected, first.At) is { } request
+            && !facts.Log.Side.Of(LogEventKind.CopyDelayed).Concat(facts.Log.Side.Of(LogEventKind.CopySent))
+                .Any(found => found.Author == first.Author && found.At >= request.At);
+        return facts.Log.DiskLoads.FirstOf(found => found.Author == first.Author)
+            is { Kind: LogEventKind.SnapshotLoaded } load && load.At <= first.At + Settling && !isResumed ? load : null;
+    }
 
     private static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
         facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts)

@@ -43,12 +43,59 @@ internal static class SharedIds
         return join is { } met && !(facts.Next(line.Author, LogEventKind.Started, met.At)?.At <= line.At + Moment);
     }
 
+    /// <summary>Returns whether two servers have had one id. The data of one can then be an old copy too.</summary>
+    /// <remarks>Its vote let a server win that had been frozen, and 18 of 38 keys were lost.</remarks>
+    public static bool IsAnyOfServer(LogFacts facts) => facts.Log.Events.Any(found =>
+        found.Kind == LogEventKind.SameId && found.Author != found.Subject && found.Number != ListedTwice
+        && facts.Servers.Contains(found.Author) && facts.Servers.Contains(found.Subject));
+
+    /// <summary>Returns the lasting incident of a server with a first step, if a copy has taken its place.</summary>
+    /// <remarks>Its return took that place back, and left one voter.</remarks>
+    public static LikelyCause WithCopy(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        if (incident is not { Period.Until: null, Members: [var server] } || incident.Kind == FaultKind.Rejected
+            || !facts.Servers.Contains(server) || state.Absent.All(one => one.Member != server)
+            || FindCopy(facts, server) is not { } copy || state.Absent.Any(one => one.Member == copy))
+        {
+            return incident;
+        }
+
+        var name = facts.NameOf(server);
+        var step = $"{facts.NameOf(copy)} has the node id of {name}, and its place in Raft. The two "
+            + $"replace each other if {name} returns with that id. So if the others have a leader, stop {name}, move "
+            + "its data folder aside, and start it empty, whatever other steps say. If not, copy all data folders.";
+        return incident with { Advice = AdviceSteps.Join(step, incident.Advice) };
+    }
+
+    /// <summary>Returns a further sentence if the servers have admitted a member that others reject.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="exclusion">The time in which it is rejected for its id.</param>
+    /// <param name="others">The further members that the lines name.</param>
+    /// <param name="last">The last of those lines.</param>
+    public static string DescribeAdmission(LogFacts facts, Exclusion exclusion, int[] others, LogEvent last)
+    {
+        var isInRaft = facts.Log.VoteChanges.Any(found => found.Kind != LogEventKind.PeerRemoved
+            && found.Subject == exclusion.Member && found.At >= exclusion.From - Moment && found.At <= last.At);
+        if (isInRaft && others.Length > 0)
+        {
+            return " The leader has admitted it, so the two replace each other in Raft: at most one has a vote.";
+        }
+
+        return exclusion.IsAdmitted(facts, others, last)
+            ? " A server has admitted it, so the two can replace each other in the catalog." : "";
+    }
+
     /// <summary>Returns how to repair a member that is rejected for its id.</summary>
     public static string Advise(LogFacts facts, Exclusion exclusion)
     {
         var member = exclusion.Member;
         var name = facts.NameOf(member);
         var repair = $"Give {name} an id of its own: {NewId} If it had the id first, do that to its copy instead.";
+        if (exclusion.AcceptedAt is null && facts.Servers.Contains(member) && IsAnyOfServer(facts))
+        {
+            repair = AdviceSteps.Join("Back up the data folders of all servers first: a cloned server votes with old "
+                + "data, so a leader can be elected that lacks writes.", repair);
+        }
 
         // The leader removed the original. Stopping the copy then left one of two voters, and all writes failed.
         var hasVote = exclusion.AcceptedAt is null
@@ -88,5 +135,17 @@ internal static class SharedIds
         {
             Recurrence = new(Recovery.Join, $"{name} could not join, because two other members had the same node id."),
         };
+    }
+
+    // The greetings tell the ids. Nobody reports a conflict while one of the two is away.
+    private static int? FindCopy(LogFacts facts, int server)
+    {
+        var original = facts.Log.Members[server];
+        var holder = facts.Log.VoteChanges.LastOf(found => found.Kind != LogEventKind.PeerRemoved
+            && facts.Log.Members[found.Subject].NodeId is { } id && id == original.NodeId)?.Subject;
+
+        // On the same machine, that is the server itself, also under a new name.
+        var atHome = original.Addresses.SelectMany(facts.MembersAtHostOf).Append(server);
+        return holder is { } copy && !atHome.Contains(copy) ? copy : null;
     }
 }

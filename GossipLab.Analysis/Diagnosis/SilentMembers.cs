@@ -257,7 +257,7 @@ internal static class SilentMembers
             return [];
         }
 
-        // A namesake takes the member that has its name for itself.
+        // Of two agents with one name, each takes the other for itself.
         var joins = facts.Log.Events.Where(found => found.Kind == LogEventKind.JoinSucceeded).TakeLast(MaxNewcomers)
             .Where(join => facts.Log.Members[join.Author].Namesake is null).ToList();
         var verdicts = facts.Echoes.Where(found => found.IsFailure).ToLookup(found => found.Subject);
@@ -268,7 +268,8 @@ internal static class SilentMembers
 
     // A member that joins gets the list of its contact, and each member that runs reports the newcomer.
     private static bool IsUnknownToNewcomer(LogFacts facts, int member, List<LogEvent> joins) =>
-        !WasSeenSince(facts, member, LastOf(facts, member) + Moment) && joins.Exists(join =>
+        facts.Log.Members[member].Namesake?.TookOver is null
+        && !WasSeenSince(facts, member, LastOf(facts, member) + Moment) && joins.Exists(join =>
             join.At >= LastOf(facts, member) + Settling && HasJoinedWithout(facts, join.Author, member));
 
     // If the member misses a peer of the newcomer, a cut can lie between them.

@@ -118,6 +118,15 @@ public sealed class SomeLogsTests
     public void A_later_outage_does_not_reopen_the_incidents_of_forgotten_nodes() => Assert.Equal(
         "n3 stopped.", Of("valkey-outage-after-two-replacements").OngoingFirst[0].Title);
 
+    [Fact]
+    public void A_replica_that_was_forgotten_is_told_why_it_gets_no_votes() => Assert.Contains(
+        Of("valkey-outage-after-two-replacements").Notes,
+        note => note.Contains("CLUSTER FORGET was run for n4 at 04:13:43. Primaries that", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_node_that_was_replaced_and_forgotten_needs_no_rescue() =>
+        Assert.Empty(Of("valkey-host-replaced-and-forgotten").Rescues);
+
     // n4 took over behind a cut, and froze. n3 noticed the close of the old connection 13 s after the repair.
     [Fact]
     public void A_late_close_of_an_old_connection_does_not_show_the_end_of_the_successor() => Assert.Contains(
