@@ -55,6 +55,13 @@ internal static class DemotedServers
             }
             : cause;
 
+    /// <summary>Returns a further sentence if a server whose port refuses connections can run as a client.</summary>
+    /// <remarks>Those that have a log would have missed it in the first pool by then, and would try it there.</remarks>
+    public static string DescribeDoubt(LogFacts facts, int server, TimeSpan firstRefusal) =>
+        !facts.Log.Members[server].HasLog && facts.End - firstRefusal >= Restart
+        && facts.About(server).All(found => found.IsSecondPool)
+            ? " But no known line of the LAN pool misses it, so it may also run as a client, which has no vote." : "";
+
     /// <summary>Returns a sentence if some are still clients at the end of the logs; otherwise null.</summary>
     public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes)
     {

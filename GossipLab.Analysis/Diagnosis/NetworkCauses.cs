@@ -153,13 +153,14 @@ internal static class NetworkCauses
         int[] authors = [.. answers.Select(found => found.Author).Distinct().Order()];
         return Array.TrueForAll(authors, IsUnreached) ? authors : [];
 
-        // A tail can lack the start. The others then show that it has announced another address.
+        // A tail can lack the start.
         bool IsUnreached(int author) =>
             facts.By(author, TimeSpan.MinValue, answers[^1].At).LastOf(found => found.Kind == LogEventKind.Started)
                 is { } start
             ? answers.Exists(found => found.Author == author && (found.At - start.At).Duration() <= AfterRestart)
                 && !answers.Exists(found => found.Subject == author && found.At > start.At)
-            : facts.HasAddressConflict(author) && !answers.Exists(found => found.Subject == author);
+            : !answers.Exists(found => found.Subject == author)
+                && answers.DistinctBy(found => found.Subject).Count() > 1;
     }
 
     private static LogEvidence[] DoubtsOfBlock(LogFacts facts, int[] members) => members switch

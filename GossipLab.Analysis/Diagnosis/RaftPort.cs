@@ -371,7 +371,8 @@ internal static class RaftPort
             ? $"stopped between {facts.TimeOf(last)}, when its log ends, and" : "had stopped by";
         return new LikelyCause(FaultKind.StoppedProcess, [member])
         {
-            Title = $"{facts.NameOf(member)} {when} {facts.TimeOf(first)}.",
+            Title = $"{facts.NameOf(member)} {when} {facts.TimeOf(first)}."
+                + DemotedServers.DescribeDoubt(facts, member, first),
             Advice = StoppedProcesses.Advice,
             IsStated = true,
             From = first,

@@ -26,10 +26,7 @@ internal static class ReservedNames
         }
 
         var last = cause.Problems.LastOf(found => found.Kind == LogEventKind.AddressConflict)?.At ?? cause.To;
-
-        // The others remember its old name for some time.
-        var end = last - namesake.Renamed <= Starting && facts.End - last > Starting / 2 ? (TimeSpan?)last : null;
-        end = namesake.Renamed > last ? namesake.Renamed : end;
+        var end = FindEnd(facts, namesake, last);
         if (namesake.TookOver is { } at)
         {
             return cause with
@@ -65,6 +62,16 @@ internal static class ReservedNames
             Period = cause.Period with { Until = end, LastSeen = last },
         };
     }
+
+    // The others remember the old name of an agent for some time.
+    private static TimeSpan? FindEnd(LogFacts facts, Namesake namesake, TimeSpan lastConflict) =>
+        namesake.Renamed switch
+        {
+            { } renamed when renamed > lastConflict => renamed,
+            { } renamed when lastConflict - renamed <= Starting && facts.End - lastConflict > Starting / 2 =>
+                lastConflict,
+            _ => null,
+        };
 
     // The others accept another address for a name only after its member has failed or left.
     private static LogEvent? FindAcceptance(LogFacts facts, int member, TimeSpan lastConflict)

@@ -53,7 +53,8 @@ internal static class SharedIds
     /// <remarks>Its return took that place back, and left one voter.</remarks>
     public static LikelyCause WithCopy(LogFacts facts, LikelyCause incident, EndState state)
     {
-        if (incident is not { Period.Until: null, Members: [var server] } || incident.Kind == FaultKind.Rejected
+        if (incident is not { Period.Until: null, Members: [var server] }
+            || incident.Kind is FaultKind.Rejected or FaultKind.NameConflict
             || !facts.Servers.Contains(server) || state.Absent.All(one => one.Member != server)
             || FindCopy(facts, server) is not { } copy || state.Absent.Any(one => one.Member == copy))
         {

@@ -32,8 +32,13 @@ internal static class LogSamples
 
     /// <summary>Returns the diagnosis of such a recording as it was before a time such as "23:58:00".</summary>
     public static ClusterDiagnosis CopiedAt(string recording, string time) => Diagnose(TextOf(
-        LinesOf($"sequences/{recording}").GroupBy(line => line.Author).SelectMany(own => own.TakeWhile(line =>
-            string.CompareOrdinal(Regex.Match(line.Text, @"\d\d:\d\d:\d\d").Value, time) < 0))));
+        LinesOf($"sequences/{recording}").GroupBy(line => line.Author)
+            .SelectMany(own => own.TakeWhile(line => IsBefore(line.Text, time)))));
+
+    /// <summary>Returns the diagnosis of the lines of such a recording from a time on.</summary>
+    public static ClusterDiagnosis Since(string recording, string time) => Diagnose(TextOf(
+        LinesOf($"sequences/{recording}").GroupBy(line => line.Author)
+            .SelectMany(own => own.SkipWhile(line => IsBefore(line.Text, time)))));
 
     /// <summary>Returns the diagnosis of the last lines of each log of such a recording.</summary>
     public static ClusterDiagnosis TailsOf(string recording, int lines) => Diagnose(TextOf(
@@ -56,4 +61,7 @@ internal static class LogSamples
 
         return reader.Finish();
     }
+
+    private static bool IsBefore(string line, string time) =>
+        string.CompareOrdinal(Regex.Match(line, @"\d\d:\d\d:\d\d").Value, time) < 0;
 }

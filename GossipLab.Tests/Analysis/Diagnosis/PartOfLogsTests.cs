@@ -23,6 +23,22 @@ public sealed class PartOfLogsTests
     }
 
     [Fact]
+    public void Without_its_lines_such_a_server_is_not_said_to_have_stopped_for_certain() => Assert.Contains(
+        "it may also run as a client",
+        Assert.Single(Since("consul-server-returns-as-a-client", "11:38:44").Causes).Title);
+
+    // The tail of n5 begins just after it has listed itself. The next member that it lists is the server n1.
+    [Fact]
+    public void A_log_without_a_name_is_not_that_of_a_server_which_it_adds()
+    {
+        var lines = LinesOf("sequences/consul-bridge-has-just-started").Where(line => line.Author == "n5").TakeLast(20);
+
+        var diagnosis = Diagnose(TextOf(lines.Select(line => ("agent", line.Text))));
+
+        Assert.Equal("agent", Assert.Single(diagnosis.Log.Members, member => member.HasLog).Name);
+    }
+
+    [Fact]
     public void A_client_that_has_just_started_under_the_name_of_a_server_is_not_that_server() => Assert.DoesNotContain(
         CopiedAt("consul-agent-restarts-under-the-name-of-another", "17:08:52").Causes,
         one => one.Kind == FaultKind.DemotedServer);
