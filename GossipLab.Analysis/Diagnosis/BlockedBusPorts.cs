@@ -62,7 +62,7 @@ internal static class BlockedBusPorts
     }
 
     private static bool HasJustBegun(LogFacts facts, List<LogEvent> lines) =>
-        lines.Count > MinLines / 2 && facts.End - lines[0].At <= MaxPause / 3
+        lines.Count > MinLines / 2 && facts.End - lines[^1].At <= MaxPause / 3
         && !facts.Log.ForgetRequests.Any(found => found.Subject == lines[0].Author);
 
     // The author itself stays flagged after a restart if nobody reaches it.

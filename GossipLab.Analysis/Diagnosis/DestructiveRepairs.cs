@@ -115,11 +115,12 @@ internal static class DestructiveRepairs
     public static bool HasOwnRescue(LikelyCause incident) =>
         Array.Exists(RescuesInAdvice, words => incident.Advice.Contains(words, StringComparison.OrdinalIgnoreCase));
 
-    // The return of a replica changes nothing while its primary is known to run.
+    // The return of a replica changes nothing while its primary is known to have run on.
     private static bool MayHaveLastKeys(LogFacts facts, EndState state, AbsentMember absent)
     {
         var hasRunningPrimary = StaleReplicas.FindPrimary(facts, absent.Member, facts.End) is { } primary
-            && facts.Log.Members[primary].HasLog && state.Absent.All(one => one.Member != primary);
+            && facts.Log.Members[primary].HasLog && state.Absent.All(one => one.Member != primary)
+            && facts.Next(primary, LogEventKind.Started, absent.Since.At) is null;
         return absent.Kind is not (Absence.Left or Absence.LeftEarlier or Absence.Replaced)
             && !absent.IsOld(facts.End) && !hasRunningPrimary;
     }

@@ -342,15 +342,25 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             && found.At < attempts[0].At && !(found.At < election?.At) && authors.Contains(found.Author));
         foreach (var stall in stalls.LatestFirst().Take(MaxAttempts))
         {
-            if (from - stall.At > MaxPause || facts.Servers.Exists(server => WasAway(facts, server, stall.At)))
+            if (from - stall.At > MaxPause)
             {
                 break;
             }
 
-            from = stall.At;
+            if (!FindInvolved(facts, stall).Any(server => WasAway(facts, server, stall.At)))
+            {
+                from = stall.At;
+            }
         }
 
         return new FailedRequests(attempts, from);
+    }
+
+    // A request can have been passed on to any server, unless it is a question for the health of one.
+    private static IEnumerable<int> FindInvolved(LogFacts facts, LogEvent stall)
+    {
+        var name = stall.Line < 0 ? "" : LogName.FindField(facts.Log.Texts[stall.Line], "server").ToString();
+        return facts.Servers.FindAll(server => facts.NameOf(server) == name) is [var only] ? [only] : facts.Servers;
     }
 
     // Only the last attempts are examined. Under load, those are the last seconds of a long fault.

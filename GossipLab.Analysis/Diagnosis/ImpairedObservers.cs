@@ -81,7 +81,7 @@ internal static class ImpairedObservers
         var name = facts.NameOf(member);
         var cause = new LikelyCause(FaultKind.Partition, [member])
         {
-            Title = $"{name} is cut off in one direction: its own connections work, but nothing else reaches it.",
+            Title = $"{name} is cut off in one direction: its own connections work, but no other gossip reaches it.",
             Advice = $"Check the inbound firewall of {name}: its gossip port must be open for UDP and TCP.",
             IsStated = true,
             HasNoReplay = true,
@@ -96,7 +96,7 @@ internal static class ImpairedObservers
         return new Explanation(cause, IsOfBlock)
         {
             Recurrence = new(Recovery.ReturnOrSilence,
-                $"{name} was cut off in one direction: its own connections worked, but nothing else reached it."),
+                $"{name} was cut off in one direction: its own connections worked, but no other gossip reached it."),
         };
 
         bool IsOfBlock(LogEvent found) => found.At >= from && found.At <= to && found.Kind != LogEventKind.Started

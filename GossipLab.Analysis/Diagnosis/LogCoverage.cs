@@ -44,6 +44,13 @@ internal static class LogCoverage
             return null;
         }
 
+        if (cut is [var only] && facts.OnlyAuthor < 0
+            && facts.Restarts.Any(restart => restart.Author == only && facts.Starts.BeginsLog(restart)))
+        {
+            return $"The log of {facts.NameOf(only)} begins with a restart at {facts.TimeOf(from)}. Faults and losses "
+                + "of data before that can be missing. Add its earlier log, if there is one.";
+        }
+
         var period = $"the time from {facts.TimeOf(from)} on";
         return facts.OnlyAuthor >= 0
             ? $"This log seems to be an excerpt: it has only {period}. {Incomplete}"

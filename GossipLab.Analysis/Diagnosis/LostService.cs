@@ -54,8 +54,14 @@ internal static class LostService
             && cause.Period.Until is null && cause.Members.Any(facts.Servers.Contains)
             ? "All servers are missing. Start them with their data, first those that ran last." : null;
 
-        bool IsLost(LikelyCause cause) => losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection))
+        bool IsLost(LikelyCause cause) =>
+            losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection) && !IsOfEarlierCut(loss, cause))
             || (IsLastingEnd(cause) && RaftServers.FindSilentMajority(facts, state).Length > 0);
+
+        // The others have elected a leader since, and only those behind the cut miss it.
+        bool IsOfEarlierCut(Interruption loss, LikelyCause cause) => loss.From < cause.From
+            && elected >= cause.Period.Until && causes.Exists(cut => cut.Kind == FaultKind.Partition
+                && loss.Members.Count > 0 && loss.Members.All(cut.Members.Contains));
     }
 
     /// <summary>Returns sentences for the primaries that are down, with neither a failover nor a refusal.</summary>

@@ -123,8 +123,8 @@ internal static class Onsets
             ?? FindAfterGap(facts, outage) ?? FindCredible(facts, outage, outage.From) ?? outage.From);
 
     /// <summary>Returns whether a member accuses it that most others do not miss at that time.</summary>
-    public static bool HasCredibleWitness(LogFacts facts, LogOutage outage) =>
-        facts.About(outage.Member, outage.From, outage.To).Any(found =>
+    public static bool HasCredibleWitness(LogFacts facts, LogOutage outage, TimeSpan? until = null) =>
+        facts.About(outage.Member, outage.From, until ?? outage.To).Any(found =>
             (found.Kind == LogEventKind.Suspicion || found.IsFailure) && !IsMissedByMost(facts, found));
 
     /// <summary>Returns when a member was missed well before a time, if logs show that it has not returned.</summary>

@@ -56,7 +56,7 @@ internal sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
 
     // One that is cut off misses all others.
     public bool WasMissedBeforeShutdown(LogFacts facts) => Outage?.From < Shutdown?.At
-        && (!facts.Log.Program.ReportsProbes || Onsets.HasCredibleWitness(facts, Outage));
+        && (!facts.Log.Program.ReportsProbes || Onsets.HasCredibleWitness(facts, Outage, Shutdown?.At));
 
     // A leave that was sent behind a cut can arrive after the next start, and the new process has to refute it.
     public string? DescribeLateVerdict(LogFacts facts) =>

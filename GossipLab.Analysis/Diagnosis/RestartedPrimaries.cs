@@ -262,16 +262,34 @@ internal static class RestartedPrimaries
 
         // While the cluster is down, a cleared flag shows that it has met others, and is still a primary.
         var met = run.FirstOf(found => found is { Kind: LogEventKind.Joined, IsInferred: false });
-        if (!isFormer || (run.FirstOf(IsServing) ?? met) is not { } serving)
+        if (!isFormer)
         {
             return false;
         }
 
         var turn = run.FirstOf(found => found.Kind == LogEventKind.Following)?.At;
+        if ((run.FirstOf(IsServing) ?? met) is not { } serving)
+        {
+            return turn is null && WaitsAsPrimary(facts, run);
+        }
+
         return run.FirstOf(found => found.Kind == LogEventKind.ReplicaConnected) is { } copy
             ? !(turn <= copy.At + Settling) && !IsReplacedBeforeCopy(facts, copy)
             : (turn is null || IsDrained(facts, serving, turn.Value)) && !MayBeReplaced(facts, serving)
                 && !WasReplacedBefore(facts, run[0]);
+    }
+
+    // While the cluster is down, it writes no line about serving. Its replica still copies it once they meet.
+    private static bool WaitsAsPrimary(LogFacts facts, List<LogEvent> run)
+    {
+        var start = run[0];
+        var before = facts.By(start.Author, TimeSpan.MinValue, start.At).TakeWhile(found => found != start);
+        return before.LastOrNull() is { } last && StaleReplicas.IsOfPrimary(facts, last)
+            && facts.By(start.Author).Last(found => found.Kind == LogEventKind.Started) == start
+            && !run.Exists(found => found.IsLoadFailure || found.IsCrash
+                || found.Kind is LogEventKind.StartFailed or LogEventKind.Stopped)
+            && facts.Authors.Any(node => MajorityLosses.WasUnavailable(facts.By(node), start.At))
+            && !MayBeReplaced(facts, start) && !WasReplacedBefore(facts, start);
     }
 
     // A primary that starts behind a cut does not learn of the failover, however long ago that was.

@@ -64,7 +64,7 @@ public sealed class OneWayCutTests
     {
         var cut = Assert.Single(CopiedAt("consul-client-is-cut-off-in-one-direction", "06:30:06").Incidents);
 
-        Assert.EndsWith("but nothing else reaches it.", cut.Title);
+        Assert.EndsWith("but no other gossip reaches it.", cut.Title);
     }
 
     [Fact]
