@@ -35,7 +35,7 @@ internal static class DestructiveRepairs
         if (rescues.Length > 0)
         {
             var marked = diagnosis with { Cautions = [.. diagnosis.Cautions, .. ofFailovers], Rescues = rescues };
-            return WithRescue(marked, isWarned: warnings.Count > 0);
+            return WithRescue(marked, IsOpen, isWarned: warnings.Count > 0);
         }
 
         if (facts.Log.Program.IsOfReplica is null || FindCaution(facts, diagnosis) is not { } general)
@@ -49,7 +49,9 @@ internal static class DestructiveRepairs
             Notes = [general, .. diagnosis.Notes],
             Rescues = [general],
         };
-        return WithRescue(cautioned, isWarned: false);
+        return WithRescue(cautioned, general == GeneralCaution ? IsOpen : MayBeOpenCut, isWarned: false);
+
+        static bool MayBeOpenCut(LikelyCause incident) => IsOpen(incident) && incident.Kind != FaultKind.StoppedProcess;
     }
 
     private static string? FindCaution(LogFacts facts, ClusterDiagnosis diagnosis) =>
@@ -64,13 +66,27 @@ internal static class DestructiveRepairs
                 && facts.By(member).LastOf(MajorityLosses.IsRefusal)?.Kind == LogEventKind.LostMajority),
         ];
         var isTold = diagnosis.Incidents.Where(IsOpen).Any(HasOwnRescue);
-        return primaries.Length == 0 || isTold || facts.Log.Members.All(member => member.HasLog) ? null
-            : $"Before you repair the network, copy the data files of {facts.NamesOf(primaries)}. Then run SAVE "
-                + "there, and keep that file too. A primary that is cut off can have been replaced on the other side, "
-                + "and then drops its last writes.";
+        if (primaries.Length == 0 || isTold)
+        {
+            return null;
+        }
+
+        var steps = $"Before you repair the network, copy the data files of {facts.NamesOf(primaries)}. Then run SAVE "
+            + "there, and keep that file too.";
+        if (facts.Log.Members.Any(member => !member.HasLog))
+        {
+            return $"{steps} A primary that is cut off can have been replaced on the other side, and then drops its "
+                + "last writes.";
+        }
+
+        // Without a majority on any side, the verdicts come with the repair. Two such repairs cost 3 and 5 keys.
+        return primaries.Length < MinPrimaries - 1 || facts.Log.IsFiltered ? null
+            : $"{steps} As a cut ends, old suspicions can let a replica take over that lacks the last writes of its "
+                + "primary.";
     }
 
-    private static ClusterDiagnosis WithRescue(ClusterDiagnosis diagnosis, bool isWarned)
+    private static ClusterDiagnosis WithRescue(
+        ClusterDiagnosis diagnosis, Predicate<LikelyCause> needsRescue, bool isWarned)
     {
         return diagnosis with
         {
@@ -83,7 +99,7 @@ internal static class DestructiveRepairs
         {
             var isTold = isWarned
                 ? incident.Advice.Contains(AsRescueSays, StringComparison.Ordinal) : HasOwnRescue(incident);
-            return !IsOpen(incident) || isTold
+            return !needsRescue(incident) || isTold
                 ? incident : incident with { Advice = AdviceSteps.Join(SaveFirst, incident.Advice) };
         }
     }

@@ -357,7 +357,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     }
 
     // A request can have been passed on to any server, unless it is a question for the health of one.
-    private static IEnumerable<int> FindInvolved(LogFacts facts, LogEvent stall)
+    private static List<int> FindInvolved(LogFacts facts, LogEvent stall)
     {
         var name = stall.Line < 0 ? "" : LogName.FindField(facts.Log.Texts[stall.Line], "server").ToString();
         return facts.Servers.FindAll(server => facts.NameOf(server) == name) is [var only] ? [only] : facts.Servers;

@@ -285,6 +285,7 @@ internal static class RestartedPrimaries
         var start = run[0];
         var before = facts.By(start.Author, TimeSpan.MinValue, start.At).TakeWhile(found => found != start);
         return before.LastOrNull() is { } last && StaleReplicas.IsOfPrimary(facts, last)
+            && !MajorityLosses.IsOutside(before)
             && facts.By(start.Author).Last(found => found.Kind == LogEventKind.Started) == start
             && !run.Exists(found => found.IsLoadFailure || found.IsCrash
                 || found.Kind is LogEventKind.StartFailed or LogEventKind.Stopped)

@@ -377,7 +377,7 @@ internal static class SilentMembers
             facts.Log.Events.Any(one => one.Kind == LogEventKind.Available)
             && !MajorityLosses.ListsAsFailed(facts.By(member), found.Subject)
             && !IsMissed(facts, found.Author, found.At) && !MayKnowAlready(facts, member, found)
-            && !HasSavedFlag(facts, member, found.Subject),
+            && !HasSavedFlag(facts, member, found.Subject) && !IsFromItsAbsence(facts, member, found),
         LogEventKind.Joined when found.Subject != member && IsReported(facts, found) =>
             facts.End - found.At > Recoveries.Spreading && !IsMissed(facts, found.Author, found.At)
             && MajorityLosses.ListsAsFailed(facts.By(member), found.Subject) && !StaysCutOff(facts, found),
@@ -425,6 +425,11 @@ internal static class SilentMembers
     private static bool IsReported(LogFacts facts, LogEvent join) => !join.IsInferred
         && !facts.By(join.Author, join.At, join.At).Any(found =>
             found.Line == join.Line && found.Kind is LogEventKind.Available or LogEventKind.Started);
+
+    // A verdict can reach a node late. It was never sent to those that were away when it was reached.
+    private static bool IsFromItsAbsence(LogFacts facts, int member, LogEvent verdict) =>
+        verdict.Kind == LogEventKind.Failed && facts.OutagesOf(verdict.Subject)
+            .Any(outage => outage.Contains(verdict.At) && IsMissed(facts, member, outage.From));
 
     private static bool IsMissed(LogFacts facts, int member, TimeSpan at) =>
         facts.AllOutages.Any(outage => outage.Member == member && outage.Contains(at));

@@ -51,7 +51,8 @@ internal sealed class UnheardNodes(ClusterLog log)
             int[] silent =
             [
                 .. Enumerable.Range(0, log.MemberCount)
-                    .Where(member => IsSilent(member, loss.At) && !MayRefuseAlready(member, loss)),
+                    .Where(member => IsSilent(member, loss.At) && !MayRefuseAlready(member, loss))
+                    .Where(member => !IsTooYoung(member, loss.At, end?.At ?? lastLine)),
             ];
 
             silent = WithoutLongSilent(silent, loss.At);
@@ -105,6 +106,13 @@ internal sealed class UnheardNodes(ClusterLog log)
         return haveAllWritten && active.Length >= MinMissing ? active : silent;
     }
 
+    // A node misses others only a timeout after its own start.
+    private bool IsTooYoung(int member, TimeSpan lostAt, TimeSpan? until) =>
+        _written.Of(member, lostAt - Together, lostAt).LastOf(OwnLines.IsStartOrStop)
+            is { Kind: LogEventKind.Started } start && until - start.At < Together
+        && !_written.Of(member, start.At, lostAt).Any(found => found.IsCrash || found.IsLoadFailure
+            || found.Kind == LogEventKind.StartFailed);
+
     private LogEvent? FindEnd(LogEvent loss) =>
         _written.Of(loss.Author, loss.At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Available);
 
@@ -132,8 +140,10 @@ internal sealed class UnheardNodes(ClusterLog log)
         == LogEventKind.Synchronized;
 
     // A verdict takes a majority, so the others had one. Those that still reach this node clear it at once.
-    private bool IsFlaggedAlone(LogEvent loss) => !IsSharedByOthers(loss)
-        && _outages[loss.Author].Any(outage => (outage.From - loss.At).Duration() <= Together);
+    // While one of them is down, their verdict has to wait for its return.
+    private bool IsFlaggedAlone(LogEvent loss) => !IsSharedByOthers(loss) && _outages[loss.Author].Any(outage =>
+        (outage.From - loss.At).Duration() <= Together
+        || (outage.From > loss.At && !(FindEnd(loss)?.At < outage.From + Noticing)));
 
     // Nodes that still list this one as failed have not heard from it, and so have no reason to write.
     private bool IsStillListed(LogEvent loss) => Enumerable.Range(0, log.MemberCount).Any(member =>
