@@ -35,7 +35,7 @@ internal sealed class UnheardNodes(ClusterLog log)
         foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
         {
             if (loss.IsUnconfirmed || loss.At <= _until || HasMajorityElsewhere(loss) || IsStillListed(loss)
-                || MayBeListedById(loss) || IsFlaggedAlone(loss) || IsDuringScript(loss)
+                || MayBeListedById(loss) || IsFlaggedAlone(loss) || IsFlaggedLate(loss) || IsDuringScript(loss)
                 || _outages[loss.Author].Any(outage => outage.Contains(loss.At) || outage.Contains(loss.At + Together)))
             {
                 continue;
@@ -140,10 +140,19 @@ internal sealed class UnheardNodes(ClusterLog log)
         == LogEventKind.Synchronized;
 
     // A verdict takes a majority, so the others had one. Those that still reach this node clear it at once.
-    // While one of them is down, their verdict has to wait for its return.
-    private bool IsFlaggedAlone(LogEvent loss) => !IsSharedByOthers(loss) && _outages[loss.Author].Any(outage =>
-        (outage.From - loss.At).Duration() <= Together
-        || (outage.From > loss.At && !(FindEnd(loss)?.At < outage.From + Noticing)));
+    private bool IsFlaggedAlone(LogEvent loss) => !IsSharedByOthers(loss)
+        && _outages[loss.Author].Any(outage => (outage.From - loss.At).Duration() <= Together);
+
+    // While one of that majority restarts, its verdict has to wait. The author stays cut off long after it.
+    private bool IsFlaggedLate(LogEvent loss)
+    {
+        var end = FindEnd(loss)?.At;
+        return _outages[loss.Author].Select(outage => outage.From).Any(at => at > loss.At && !(end < at + Noticing)
+            && !_written.Of(loss.Author, at, at + Noticing).Any(found => found.IsFailure) && FollowsRestart(at));
+
+        bool FollowsRestart(TimeSpan at) => EventIndex.Within(EventIndex.AsArray(log.Events), at - 3 * Together / 2, at)
+            .Any(found => found.Kind == LogEventKind.Resumed);
+    }
 
     // Nodes that still list this one as failed have not heard from it, and so have no reason to write.
     private bool IsStillListed(LogEvent loss) => Enumerable.Range(0, log.MemberCount).Any(member =>

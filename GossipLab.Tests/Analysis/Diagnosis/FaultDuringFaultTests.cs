@@ -51,6 +51,13 @@ public sealed class FaultDuringFaultTests
     public void Those_that_flag_a_lone_primary_late_have_not_stood_still() => Assert.DoesNotContain(
         Of("redis-primary-is-cut-off-beside-a-restart").Causes, one => one.Kind == FaultKind.FrozenProcess);
 
+    // n1 and n2 were cut off from the rest, and n2 restarted before they could flag anybody. Only n6 was frozen.
+    [Fact]
+    public void Nor_has_the_other_primary_of_a_majority_that_restarts_behind_a_cut() => Assert.StartsWith(
+        "n6 stood still",
+        Assert.Single(Of("valkey-majority-restarts-during-a-cut").Causes, one => one.Kind == FaultKind.FrozenProcess)
+            .Title);
+
     [Fact]
     public void A_blocked_bus_port_is_still_named_after_one_more_line() =>
         Assert.Contains(Of("valkey-bus-port-is-opened-again").Causes, one => one.Kind == FaultKind.BlockedTcp);
