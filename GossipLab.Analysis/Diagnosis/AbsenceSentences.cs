@@ -7,6 +7,9 @@ internal static class AbsenceSentences
     private const string MayBeBack = "may be back after a leave or removal, or may still be away";
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
+    // Members that one fault hits are noticed within this time, so a time for each would only crowd the sentence.
+    private static readonly TimeSpan Together = TimeSpan.FromSeconds(10);
+
     /// <summary>Returns a part of a sentence for each group of members of which the same is known.</summary>
     /// <param name="facts">The log.</param>
     /// <param name="some">The members to describe.</param>
@@ -207,6 +210,15 @@ internal static class AbsenceSentences
         if (times.Distinct().Count() == 1)
         {
             return $"{names} {state} ({times[0]})";
+        }
+
+        var earliest = same.Min(absent => absent.Since.At);
+        var latest = same.Max(absent => absent.Since.At);
+        var areOnlyNoticed = times.SequenceEqual(
+            same.Select(absent => new StatedTime(absent.Since.At, TimeBasis.Noticed).Write(facts.Log.Times)));
+        if (same.Count > 2 && areOnlyNoticed && latest - earliest <= Together)
+        {
+            return $"{names} {state} (noticed {facts.Between(earliest, latest)})";
         }
 
         if (same.Count > MaxDated)

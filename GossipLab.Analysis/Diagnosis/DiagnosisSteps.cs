@@ -300,6 +300,11 @@ internal static class DiagnosisSteps
             notes.Add(apart.TrimEnd());
         }
 
+        if (DroppedEntries.DescribeUnsure(facts) is { } dropped)
+        {
+            notes.Add(dropped);
+        }
+
         if (DaylightSaving.FindNote(facts) is { } skipped)
         {
             notes.Add(skipped);

@@ -25,6 +25,21 @@ internal static class DroppedEntries
             || (RaftServers.HaveMajority(facts, restarted.Append(drop.Author)) && restarted.Length > 0)
         select Describe(facts, drop, restarted)).TakeLast(1);
 
+    /// <summary>Tells of the last case with many entries if logs lack the restarts that would explain it.</summary>
+    public static string? DescribeUnsure(LogFacts facts)
+    {
+        var drop = facts.Log.Side.Of(LogEventKind.EntriesDropped).LastOf(found => found.Number >= MinHistory);
+        if (drop is not { } line || facts.DataWarnings.Count > 0
+            || facts.Servers.TrueForAll(server => facts.Next(server, LogEventKind.Started, TimeSpan.MinValue)?.At
+                < line.At - ProblemPeriod.Pause))
+        {
+            return null;
+        }
+
+        return $"{DescribeDrop(facts, line)}. That is harmless if they were never acknowledged, but not if other "
+            + "servers had restarted with old data or none. Check the latest keys, and give whole logs.";
+    }
+
     /// <summary>Returns whether a server has dropped all its entries since a time.</summary>
     public static bool HasDroppedAll(LogFacts facts, int server, TimeSpan since) => facts.Log.Side
         .Of(LogEventKind.EntriesDropped)
@@ -37,18 +52,19 @@ internal static class DroppedEntries
 
     private static DataWarning Describe(LogFacts facts, LogEvent drop, int[] restarted)
     {
-        var bound = drop.Number == byte.MaxValue ? "at least " : "";
-        var start = $"Data may be lost: {facts.NameOf(drop.Author)} dropped {bound}{drop.Number} entries of its Raft "
-            + $"log at {facts.TimeOf(drop.At)}";
+        var start = $"Data may be lost: {DescribeDrop(facts, drop)}";
         var isWhole = IsOfWholeLog(facts, drop);
         var alone = facts.Log.Side.Of(LogEventKind.ElectedAlone).LastOf(one => one.At < drop.At
             && (isWhole || restarted.Contains(one.Author))
             && !(facts.Next(one.Author, LogEventKind.Started, one.At)?.At < drop.At));
         if (alone is null && !isWhole)
         {
+            // A server that has just started has not applied them.
+            var kept = facts.By(drop.Author, drop.At - ProblemPeriod.Pause, drop.At).Any(facts.Restarts.Contains)
+                ? "" : AdviseRescue(facts, drop);
             return new DataWarning(drop.At, $"{start}, after a restart of {facts.NamesOf(restarted)}. That is harmless "
                 + "if they were never acknowledged, but not if a restart was with old data or none. Check the latest "
-                + "keys.");
+                + $"keys.{kept}") { HasRescue = kept.Length > 0 };
         }
 
         var reason = alone is not { } won
@@ -63,6 +79,13 @@ internal static class DroppedEntries
             Extent = LossExtent.PerhapsAll,
             HasRescue = rescue.Length > 0,
         };
+    }
+
+    private static string DescribeDrop(LogFacts facts, LogEvent drop)
+    {
+        var bound = drop.Number == byte.MaxValue ? "at least " : "";
+        return $"{facts.AuthorOf(drop)} dropped {bound}{drop.Number} entries of its Raft log at "
+            + facts.TimeOf(drop.At);
     }
 
     // Two such servers returned 198 of 231 keys to a stale read, until their restart (Consul 1.7.3).

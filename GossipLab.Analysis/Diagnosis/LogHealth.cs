@@ -229,6 +229,11 @@ internal static class LogHealth
             return $"{DescribeQuiet(facts)}, but {ofData}.";
         }
 
+        if (DroppedEntries.DescribeUnsure(facts) is not null)
+        {
+            return "The gossip shows no fault, but a server has dropped entries of its Raft log.";
+        }
+
         if (UnreachedVoters.FindOthers(facts, []).Any())
         {
             return "The gossip shows no fault, but connections to a peer of Raft have failed.";

@@ -225,13 +225,18 @@ internal static class LostService
     private static bool IsLastingEnd(LikelyCause cause) =>
         cause is { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart, Period.Until: null };
 
+    // No line tells a start from an older copy of the data. After one, the start of the last leader cost 20 keys.
+    private static bool HaveOthersRestarted(LogFacts facts, LikelyCause cause) =>
+        facts.Servers.Except(cause.Members).ToList() is [_, ..] others
+        && others.TrueForAll(server => facts.Restarts.Any(one => one.Author == server && one.At > cause.From));
+
     private static string AdviceOn(
         LogFacts facts, List<LikelyCause> causes, LikelyCause cause, bool isLost, List<Interruption> reported)
     {
         var them = cause.Members.Count == 1 ? "it" : "them";
         var hasServer = cause.Members.Any(facts.Servers.Contains);
         var mayHideLoss = (isLost && facts.Servers.Exists(server => !facts.By(server).Any(IsStart)))
-            || SharedIds.IsAnyOfServer(facts)
+            || SharedIds.IsAnyOfServer(facts) || HaveOthersRestarted(facts, cause)
             || facts.Restarts.Any(start => start.Number == 0 && start.At > cause.From - MaxDetection);
         var needsCopy = (mayHideLoss || facts.DataWarnings.Exists(loss => loss.At > cause.From))
             && !facts.DataWarnings.Exists(loss => loss.HasRescue); // Such a warning gets a step of its own.

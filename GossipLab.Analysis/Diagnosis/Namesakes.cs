@@ -8,7 +8,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Renamed">When that file goes on under another name; null if it does not.</param>
 internal sealed record Namesake(string Name, string Log, TimeSpan? Renamed)
 {
-    /// <summary>When the others accepted it under that name, if the first agent had ended and came back.</summary>
+    /// <summary>When the others accepted it under that name, if the first agent was away and came back.</summary>
     public TimeSpan? TookOver { get; init; }
 }
 
@@ -97,7 +97,7 @@ internal static class Namesakes
         return second?.Overlaps == true || isReached;
     }
 
-    // Returns the join with which the others have accepted the later agent, if the first one started again after it.
+    // Returns the join with which the others have accepted the later agent, if the first one came back after it.
     // The linked log lacks it: a join while that member is down counts as old news.
     private static LogEvent? FindTakeover(LogSource source, LogMember first, NameTable names, List<LogEvent> events)
     {
@@ -106,11 +106,11 @@ internal static class Namesakes
             return null;
         }
 
-        var joins = events.Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }
-            && found.Subject == own.Subject && found.At >= own.At).OrderBy(found => found.At).ToList();
-        var restart = joins.FirstOf(found => first.Sources.Contains(found.Author) && found.Address != own.Address);
-        return joins.FirstOf(found =>
-            !first.Sources.Contains(found.Author) && found.Address == own.Address && found.At < restart?.At);
+        var later = events.Where(found => found.At >= own.At).OrderBy(found => found.At).ToList();
+        var back = later.FirstOf(found => found.Author != source.Index && first.Sources.Contains(found.Author));
+        return later.FirstOf(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }
+            && found.Subject == own.Subject && found.Address == own.Address && found.At < back?.At
+            && !first.Sources.Contains(found.Author));
     }
 
     // What the others write about that name is about the later agent, until it has another name or owner.

@@ -32,7 +32,7 @@ internal static class ReservedNames
             return cause with
             {
                 Title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {namesake.Log} "
-                    + $"had been accepted under it at {facts.TimeOf(at)}, and the first one started again after that.",
+                    + $"had been accepted under it at {facts.TimeOf(at)}, and the first one came back after that.",
                 Advice = $"{(end is null ? "" : "If it recurs: ")}Keep the agent of the log {namesake.Log} running: "
                     + "the others list it. Stop the first one, or give it a name of its own and an empty data folder.",
                 To = last,

@@ -38,7 +38,8 @@ internal static class StaleReplicas
         where followed is not null
         from primary in state.Absent
         where primary.Member == followed && (primary.Kind == Absence.Left || HasEnded(causes, primary.Member)
-            || (primary.Kind == Absence.Down && primary.Since.At - replica.Since.At > MaxSpread))
+            || (primary.Kind == Absence.Down
+                && (replica.Kind == Absence.Unreached || primary.Since.At - replica.Since.At > MaxSpread)))
         where primary.Kind != Absence.StillFlagged
         where MayHaveRunWithout(facts, primary, replica) && !HasSuccessor(facts, primary)
         let mayHang = primary.Kind != Absence.Left && !HasEnded(causes, primary.Member)

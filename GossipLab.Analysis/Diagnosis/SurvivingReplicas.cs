@@ -39,10 +39,10 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         return new DataWarning(starts, $"The data from before the restart of {primaries} may still be on {replicas}."
             + $"{former} Before you wake, start or reconnect such a replica, copy its files, and block its way to the "
             + "client port of its primary, or it drops its keys. If INFO keyspace then shows them, run SAVE and copy "
-            + "that file. Then remove the block, and add the keys of that file to the primary, as the guide "
-            + "\"Watching a running cluster\" tells. Keys that both have then keep the value of the primary, which can "
-            + "be the older one. CLUSTER FAILOVER FORCE on the blocked replica keeps its values instead, and drops "
-            + "what the primary has taken since its restart."
+            + "that file. Then remove the block, and add the keys of that file to the primary once the cluster is up, "
+            + "as the guide \"Watching a running cluster\" tells. Keys that both have then keep the value of the "
+            + "primary, which can be the older one. CLUSTER FAILOVER FORCE on the blocked replica keeps its values "
+            + "instead, and drops what the primary has taken since its restart."
             + election) { HasRescue = true };
     }
 

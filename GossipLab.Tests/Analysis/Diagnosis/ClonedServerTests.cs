@@ -46,6 +46,31 @@ public sealed class ClonedServerTests
     }
 
     [Fact]
+    public void So_does_a_clone_whose_original_wakes_up() => Assert.StartsWith(
+        "Keep the agent of the log n6 running", Of("consul-original-wakes-after-its-clone").OngoingFirst[0].Advice);
+
+    // n1 was restored from an older copy, which no line tells. Only the disk of n2 had the last 20 keys.
+    [Fact]
+    public void A_backup_comes_before_the_start_of_a_server_if_all_others_have_restarted() => Assert.StartsWith(
+        "Copy the data folders first.",
+        Of("consul-restored-server-elects-without-the-last-leader").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void An_excerpt_in_which_a_server_drops_many_entries_is_not_healthy()
+    {
+        var diagnosis = Of("consul-excerpt-with-dropped-entries");
+
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+        Assert.Contains(diagnosis.Notes, note => note.StartsWith("n2 dropped 20 entries", StringComparison.Ordinal));
+    }
+
+    // Until its restart, n3 returned the 20 lost keys to stale reads, and only 19 of 30 new ones.
+    [Fact]
+    public void A_server_that_drops_entries_which_it_has_applied_is_to_export_them_and_restart() => Assert.Contains(
+        "The old keys can still be in the memory of n3",
+        Assert.Single(Of("consul-running-server-drops-applied-entries").Rescues));
+
+    [Fact]
     public void A_join_in_the_WAN_pool_does_not_end_a_conflict_in_the_LAN_pool() => Assert.Null(
         Assert.Single(TailsOf("consul-original-returns-after-its-clone", 20).Causes).Period.Until);
 

@@ -20,6 +20,23 @@ public sealed class FaultDuringFaultTests
         Assert.StartsWith("First save the data", diagnosis.OngoingFirst[0].Advice);
     }
 
+    [Fact]
+    public void Members_that_are_noticed_within_seconds_share_one_time_in_the_headline() => Assert.Contains(
+        "n1, n4, n5 and n6 are not reached (noticed between 07:25:11 and 07:25:12).",
+        Of("valkey-primary-restarts-empty-during-an-outage").State?.Headline);
+
+    // The repair of the cut let n5 take over, and n1 then dropped 29 keys.
+    [Fact]
+    public void A_primary_that_freezes_seconds_after_its_replica_was_cut_off_is_woken_first() => Assert.Contains(
+        "If n1 only hangs, wake it",
+        Assert.Single(Of("redis-primary-freezes-just-after-its-replica-is-cut-off").Rescues));
+
+    // Otherwise a replica of Valkey can win an election in the middle of a partial resynchronization.
+    [Fact]
+    public void An_empty_replica_is_stopped_before_its_primary_is_woken() => Assert.Contains(
+        Of("redis-frozen-primary-has-the-only-copy").Cautions,
+        text => text.Contains("Stop the replica before that", StringComparison.Ordinal));
+
     // After the repair, n5 woke up and took over from n1, which dropped 5 keys.
     [Fact]
     public void The_primaries_are_saved_before_the_repair_of_a_cut_that_leaves_no_majority() => Assert.StartsWith(
