@@ -35,7 +35,7 @@ internal static class DestructiveRepairs
         if (rescues.Length > 0)
         {
             var marked = diagnosis with { Cautions = [.. diagnosis.Cautions, .. ofFailovers], Rescues = rescues };
-            return WithRescue(marked, IsOpen, isWarned: warnings.Count > 0);
+            return WithRescue(marked, isWarned: warnings.Count > 0);
         }
 
         if (facts.Log.Program.IsOfReplica is null || FindCaution(facts, diagnosis) is not { } general)
@@ -49,9 +49,20 @@ internal static class DestructiveRepairs
             Notes = [general, .. diagnosis.Notes],
             Rescues = [general],
         };
-        return WithRescue(cautioned, general == GeneralCaution ? IsOpen : MayBeOpenCut, isWarned: false);
+        if (general != GeneralCaution)
+        {
+            cautioned = cautioned with { Causes = [.. cautioned.Causes.Select(WithRescueBeforeRepair)] };
+        }
 
-        static bool MayBeOpenCut(LikelyCause incident) => IsOpen(incident) && incident.Kind != FaultKind.StoppedProcess;
+        return WithRescue(cautioned, isWarned: false);
+    }
+
+    // The end of a process is not what that caution is about.
+    private static LikelyCause WithRescueBeforeRepair(LikelyCause incident)
+    {
+        const string Step = $"If you repair the network too, first save the data, {AsRescueSays}.";
+        return IsOpen(incident) && incident.Kind == FaultKind.StoppedProcess
+            ? incident with { Advice = AdviceSteps.Join(incident.Advice, Step) } : incident;
     }
 
     private static string? FindCaution(LogFacts facts, ClusterDiagnosis diagnosis) =>
@@ -85,8 +96,7 @@ internal static class DestructiveRepairs
                 + "primary.";
     }
 
-    private static ClusterDiagnosis WithRescue(
-        ClusterDiagnosis diagnosis, Predicate<LikelyCause> needsRescue, bool isWarned)
+    private static ClusterDiagnosis WithRescue(ClusterDiagnosis diagnosis, bool isWarned)
     {
         return diagnosis with
         {
@@ -99,7 +109,7 @@ internal static class DestructiveRepairs
         {
             var isTold = isWarned
                 ? incident.Advice.Contains(AsRescueSays, StringComparison.Ordinal) : HasOwnRescue(incident);
-            return !needsRescue(incident) || isTold
+            return !IsOpen(incident) || isTold
                 ? incident : incident with { Advice = AdviceSteps.Join(SaveFirst, incident.Advice) };
         }
     }

@@ -66,7 +66,8 @@ public sealed class IsolatedWitnessTests
 
     [Fact]
     public void Of_two_halves_the_one_without_most_servers_is_not_reached() => Assert.Matches(
-        ", n3 .*, n5 .* and n6 .* are not reached.$", Of("consul-leader-is-in-the-weaker-half").State?.Headline);
+        @", n3, n5 and n6 are not reached \(noticed between \S+ and \S+\)\.$",
+        Of("consul-leader-is-in-the-weaker-half").State?.Headline);
 
     [Fact]
     public void A_verdict_at_the_return_of_an_isolated_member_is_not_drawn_as_a_failure() => Assert.DoesNotContain(
