@@ -56,7 +56,8 @@ internal static class DiagnosisSteps
         var told = string.Join(' ', cautionTexts.Append(summary));
         var rest = FindRest(facts, [.. causes, .. unexplained], told, isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
-        var dated = causes.ConvertAll(one => Date(facts, Reservations.Add(facts, one), state));
+        var lagging = LaggingReplicas.Find(facts, causes, state);
+        var dated = causes.ConvertAll(one => Date(facts, Reservations.Add(facts, one), state, lagging));
         return DestructiveRepairs.Prevent(facts, cautions, new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
@@ -71,7 +72,7 @@ internal static class DiagnosisSteps
                 .. LastLines.FindNotes(facts, causes, state.Absent),
             ],
             Causes = dated.ConvertAll(one => DiagnosisNotes.WithConfiguration(one, log)),
-            Others = [.. others.Select(one => Date(facts, FilteredLogs.Amend(facts, one), state))],
+            Others = [.. others.Select(one => Date(facts, FilteredLogs.Amend(facts, one), state, lagging))],
             Cautions = cautionTexts,
             DataWarnings = dataWarnings,
             EarlierLosses = DataLosses.DescribeEarlier(facts),
@@ -91,7 +92,7 @@ internal static class DiagnosisSteps
         log.SeveralPrograms ?? log.ClockChange ?? MixedAuthors.Describe(log) ?? SeparateClusters.Describe(log);
 
     // Limits the start and the end of an incident to what its lines show.
-    private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
+    private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state, List<LaggingReplicas> lagging)
     {
         var dated = ReplacedServers.Amend(facts, LastingCuts.Amend(facts, Onsets.Amend(facts, incident)));
         dated = NewIdentities.WithSuccessors(facts, Removals.EndWithForget(facts, dated, state), state);
@@ -106,6 +107,7 @@ internal static class DiagnosisSteps
         dated = EmptyVoters.WithOrder(facts, LastingFaultAdvice.Complete(facts, dated, state), state);
         dated = AbsentReplicas.WithRescue(facts, StaleReplicas.WithRescue(facts, dated, state), state);
         dated = SharedIds.WithCopy(facts, PartitionSides.WithInnerCut(facts, dated), state);
+        dated = LaggingReplicas.WithOrder(facts, dated, lagging);
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 

@@ -120,15 +120,12 @@ internal static class LastCopies
             yield return DescribeWaiting(facts, [.. refused[false]], state);
         }
 
-        // With Valkey 9.1.0, such a takeover left 14,433 of 100,093 keys. This order kept all.
         if (refused.Contains(true))
         {
             yield return $"No known line shows that {facts.NamesOf([.. refused[true]])} got keys after starting. Do "
                 + "not promote such a replica: the files of its primary may be the only copy of the shard, and would "
                 + "be replaced when that one returns. Copy them, and start the primary. If it only hangs, wake it "
-                + "instead: its memory can have more. Stop the replica before that, and start it again only when the "
-                + "other primaries report cluster_state:ok: it can take over in the middle of its copy. Force a "
-                + "failover only if both are lost.";
+                + "instead: its memory can have more. Force a failover only if both are lost.";
         }
     }
 

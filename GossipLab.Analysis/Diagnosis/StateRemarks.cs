@@ -68,6 +68,7 @@ internal static class StateRemarks
         .. Rescues(IgnoredFiles.Describe(facts)),
         .. Warnings(EmptyServers.DescribeBootstrapMode(facts)),
         .. Rescues(EmptyVoters.Describe(facts, state)),
+        .. Warnings(LaggingReplicas.Find(facts, causes, state).Select(shard => shard.Describe(facts))),
         .. Rescues(NewerSnapshots.Describe(facts, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(AbsentReplicas.DescribeOrder(facts, causes, state)),

@@ -31,12 +31,6 @@ public sealed class FaultDuringFaultTests
         "If n1 only hangs, wake it",
         Assert.Single(Of("redis-primary-freezes-just-after-its-replica-is-cut-off").Rescues));
 
-    // Otherwise a replica of Valkey can win an election in the middle of a partial resynchronization.
-    [Fact]
-    public void An_empty_replica_is_stopped_before_its_primary_is_woken() => Assert.Contains(
-        Of("redis-frozen-primary-has-the-only-copy").Cautions,
-        text => text.Contains("Stop the replica before that", StringComparison.Ordinal));
-
     // After the repair, n5 woke up and took over from n1, which dropped 5 keys.
     [Fact]
     public void The_primaries_are_saved_before_the_repair_of_a_cut_that_leaves_no_majority() => Assert.StartsWith(
