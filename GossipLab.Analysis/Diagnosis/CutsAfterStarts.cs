@@ -14,7 +14,7 @@ internal static class CutsAfterStarts
     public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> incidents) =>
     [
         .. (from start in facts.Restarts.TakeLast(MaxStarts)
-            where facts.Log.Program.IsOfReplica is not null && !facts.Log.IsFiltered
+            where facts.Log.Program.HasReplicas && !facts.Log.IsFiltered
             from outage in facts.OutagesOf(start.Author)
             where outage is { IsOpen: false, IsFailed: true } && outage.From < start.At && outage.Contains(start.At)
             from refusal in FindRefusals(facts, start, outage).Take(1)

@@ -80,7 +80,7 @@ internal static class DataLosses
     ];
 
     /// <summary>Returns notes on losses that the logs neither show nor rule out; empty if there are none.</summary>
-    public static List<string> DescribeUnsure(LogFacts facts) =>
+    public static List<string> DescribeUnsure(LogFacts facts) => !facts.Log.Program.HasReplicas ? [] :
         [.. DescribeCopies(facts), .. PlainFailovers.Describe(facts), .. UnseenPromotions.DescribeWithoutLog(facts)];
 
     /// <summary>Returns a note if the last copy of a replica had no keys, for logs that show no cluster.</summary>

@@ -25,7 +25,8 @@ internal static class DestructiveRepairs
     public static ClusterDiagnosis Prevent(LogFacts facts, List<Caution> cautions, ClusterDiagnosis diagnosis)
     {
         var warnings = facts.DataWarnings.FindAll(warning => warning.HasRescue);
-        string[] ofFailovers = PlainFailovers.HasRescue(facts) ? [.. PlainFailovers.Describe(facts)] : [];
+        string[] ofFailovers = facts.Log.Program.HasReplicas && PlainFailovers.HasRescue(facts)
+            ? [.. PlainFailovers.Describe(facts)] : [];
         string[] rescues =
         [
             .. cautions.Where(caution => caution.HasRescue).Select(caution => caution.Text),
@@ -38,7 +39,7 @@ internal static class DestructiveRepairs
             return WithRescue(marked, isWarned: warnings.Count > 0);
         }
 
-        if (facts.Log.Program.IsOfReplica is null || FindCaution(facts, diagnosis) is not { } general)
+        if (!facts.Log.Program.HasReplicas || FindCaution(facts, diagnosis) is not { } general)
         {
             return diagnosis;
         }

@@ -16,7 +16,7 @@ internal sealed record LaggingReplicas(int? Primary, int[] Replicas, int[] Runni
     public static List<LaggingReplicas> Find(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var shards =
-            from replica in facts.Log.Program.IsOfReplica is null ? [] : facts.Authors
+            from replica in facts.Log.Program.HasReplicas ? facts.Authors : []
             let primary = StaleReplicas.FindPrimary(facts, replica, facts.End)
             where HasEnded(replica) || (state.Absent.All(one => one.Member != replica) && IsBehind(facts, replica))
             where primary is { } known ? MayRunUnreplaced(facts, causes, state, known) : IsBlocked(causes, replica)

@@ -37,7 +37,7 @@ internal static class LastingFaultAdvice
 
     // Their shards have primaries that run, so their start overwrites no keys but their own.
     private static bool IsEndOfSpareNodes(LogFacts facts, LikelyCause incident, EndState state) =>
-        HasOnlyQuestion(incident) && facts.Log.Program.IsOfReplica is not null && !state.MayLackMembers
+        HasOnlyQuestion(incident) && facts.Log.Program.HasReplicas && !state.MayLackMembers
         && facts.DataWarnings.TrueForAll(loss => loss is { Extent: LossExtent.Writes, HasRescue: false })
         && !facts.Log.ForgetRequests.Any(request => request.At >= incident.Period.From)
         && incident.Affected.All(member => state.Absent.Any(one =>

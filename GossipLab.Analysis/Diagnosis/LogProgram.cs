@@ -64,6 +64,9 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// <remarks>It returns null for a line without a role, as in syslog.</remarks>
     internal Func<string, bool?>? IsOfReplica { get; init; }
 
+    /// <summary>Whether its members are primaries and replicas, so that the rules on their data apply.</summary>
+    internal bool HasReplicas => IsOfReplica is not null;
+
     /// <summary>Tells whether a line about the return of a node says that it is a replica.</summary>
     internal Func<string, bool>? IsReturnOfReplica { get; init; }
 

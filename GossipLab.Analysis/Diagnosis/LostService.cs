@@ -80,7 +80,7 @@ internal static class LostService
     public static IEnumerable<string> DescribeUnknownRoles(LogFacts facts, EndState state)
     {
         var unknown = state.Absent.Where(one => one is { Kind: Absence.ListedAsFailed, AsOf: null })
-            .Where(one => !facts.Log.Members[one.Member].HasLog && facts.Log.Program.IsOfReplica is not null)
+            .Where(one => !facts.Log.Members[one.Member].HasLog && facts.Log.Program.HasReplicas)
             .Where(one => HasNoSequel(facts, one)).Select(one => one.Member).ToList();
         if (unknown.Count > 1 && !facts.Log.IsFiltered)
         {

@@ -11,8 +11,9 @@ internal static class NewerSnapshots
     /// <summary>Returns a warning for each of the first few replicas that run and wait for such a primary.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, EndState state) => (
         from replica in facts.Authors.Except(state.Absent.Select(one => one.Member))
+        let followed = ShardMembers.FindPrimaryAtEnd(facts, replica)
         from primary in state.Absent
-        where primary.Member == ShardMembers.FindPrimaryAtEnd(facts, replica)
+        where primary.Member == followed
         where primary.Kind is Absence.Down or Absence.Left && !StaleReplicas.HasSuccessor(facts, primary)
         where !LastCopies.HasStartedEmpty(facts, replica) // It has a warning of its own.
         let save = facts.Log.Side.Of(LogEventKind.Saved).LastOf(line => line.Author == primary.Member)

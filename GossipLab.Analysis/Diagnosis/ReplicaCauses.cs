@@ -335,7 +335,7 @@ internal static class ReplicaCauses
                 || HasHandedOverUnseen(facts, stop)));
 
     /// <summary>Returns whether the last event in the log of a member shows it as a primary.</summary>
-    public static bool IsPrimary(LogFacts facts, int member) => facts.Log.Program.IsOfReplica is not null
+    public static bool IsPrimary(LogFacts facts, int member) => facts.Log.Program.HasReplicas
         && facts.By(member)
             .LastOf(found => found
                 is { Line: >= 0, Kind: not LogEventKind.StartFailed, IsLoadFailure: false, IsInferred: false }

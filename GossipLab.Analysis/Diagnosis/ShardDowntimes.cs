@@ -49,7 +49,7 @@ internal static class ShardDowntimes
     // Without full coverage, no node refuses commands while a shard is down.
     private static IEnumerable<Interruption> FindFailures(LogFacts facts) => (
         from start in facts.Restarts.TakeLast(MaxStarts)
-        where !facts.Log.IsFiltered && facts.Log.Program.IsOfReplica is not null && HadShard(facts, start)
+        where !facts.Log.IsFiltered && facts.Log.Program.HasReplicas && HadShard(facts, start)
         from outage in facts.OutagesOf(start.Author)
         where outage is { IsFailed: true, First.Kind: not LogEventKind.Unheard } && outage.Contains(start.At)
         where outage.From < start.At && HasNoSequel(facts, outage.From, start)

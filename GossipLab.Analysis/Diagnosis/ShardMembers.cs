@@ -44,7 +44,7 @@ internal static class ShardMembers
     /// <summary>Returns a row for each log, those of one shard together; empty if under two tell a role.</summary>
     public static List<ShardMember> Of(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
     {
-        if (!facts.Log.Program.HasCluster || facts.Log.Program.IsOfReplica is null || facts.Log.IsFiltered)
+        if (!facts.Log.Program.HasCluster || !facts.Log.Program.HasReplicas || facts.Log.IsFiltered)
         {
             return [];
         }

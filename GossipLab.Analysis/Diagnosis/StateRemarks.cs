@@ -65,29 +65,39 @@ internal static class StateRemarks
     /// <summary>Returns what the obvious repair would miss or destroy.</summary>
     public static List<Caution> FindCautions(LogFacts facts, List<LikelyCause> causes, EndState state) =>
     [
+        .. facts.Log.Program.HasReplicas ? FindCautionsOnShards(facts, causes, state)
+            : FindCautionsOnVoters(facts, causes, state),
+
+        // Without another fault, the summary quotes them.
+        .. Warnings(HasFault(causes, state) ? OwnFaults.Describe(facts, state, isLasting: true) : []),
+    ];
+
+    private static List<Caution> FindCautionsOnShards(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+    [
         .. Rescues(IgnoredFiles.Describe(facts)),
-        .. Warnings(EmptyServers.DescribeBootstrapMode(facts)),
-        .. Rescues(EmptyVoters.Describe(facts, state)),
         .. Warnings(LaggingReplicas.Find(facts, causes, state).Select(shard => shard.Describe(facts))),
         .. Rescues(NewerSnapshots.Describe(facts, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(AbsentReplicas.DescribeOrder(facts, causes, state)),
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
         .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts, state))),
-        .. Rescues(LoneLeaders.FindCautions(facts, causes)),
-        .. Rescues(RivalLeaders.Find(facts) is { } rivals ? [rivals.Advise(facts)] : []),
-        .. Warnings(LoneLeaders.DescribeWithoutOthers(facts, state)),
-        .. Warnings(LoneLeaders.DescribeFailedRecovery(facts)),
         .. Warnings(DeniedVotes.DescribeDenial(facts)),
         .. Warnings(FailedHandovers.DescribeTimeouts(facts)),
         .. Rescues(StaleReplicas.DescribeAway(facts, causes, state).Any() ? [] : FailedHandovers.DescribeLags(facts)),
         .. Rescues(FailedHandovers.DescribeWaits(facts)),
         .. Warnings(DuplicateIds.Describe(facts)),
-        .. Warnings(DataLosses.DescribeRollback(facts)),
         .. Warnings(RestartedPrimaries.DescribeStandalone(facts)),
+    ];
 
-        // Without another fault, the summary quotes them.
-        .. Warnings(HasFault(causes, state) ? OwnFaults.Describe(facts, state, isLasting: true) : []),
+    private static List<Caution> FindCautionsOnVoters(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+    [
+        .. Warnings(EmptyServers.DescribeBootstrapMode(facts)),
+        .. Rescues(EmptyVoters.Describe(facts, state)),
+        .. Rescues(LoneLeaders.FindCautions(facts, causes)),
+        .. Rescues(RivalLeaders.Find(facts) is { } rivals ? [rivals.Advise(facts)] : []),
+        .. Warnings(LoneLeaders.DescribeWithoutOthers(facts, state)),
+        .. Warnings(LoneLeaders.DescribeFailedRecovery(facts)),
+        .. Warnings(DataLosses.DescribeRollback(facts)),
     ];
 
     private static IEnumerable<string> FindDetails(

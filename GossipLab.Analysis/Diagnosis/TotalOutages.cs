@@ -58,7 +58,7 @@ internal static class TotalOutages
             yield break;
         }
 
-        var rescue = facts.Log.Program.IsOfReplica is null ? ""
+        var rescue = !facts.Log.Program.HasReplicas ? ""
             : " Copy the data files of all first: a primary that has not saved its keys empties its replica.";
         yield return new Interruption([.. facts.Authors.Order()], last.At, Until: null, IsOngoing: true)
         {

@@ -20,9 +20,11 @@ internal static class WrongAddresses
     {
         var involved = facts.Problems.Select(found => found.Author).Union(facts.Accused())
             .Where(member => member < facts.MemberCount).Order().ToList();
+        var answered = facts.Problems.Where(found => found.Kind == LogEventKind.OnlyTcpAnswered)
+            .Select(found => found.Author).Intersect(involved).Order();
         return Loopback(facts, involved) ?? Warned(facts) ?? Shared(facts) ?? Unreachable(facts, involved)
             ?? Misdirected(facts) ?? Scattered(facts)
-            ?? involved.Select(member => Changed(facts, member)).FirstOrDefault(found => found is not null);
+            ?? answered.Select(member => Changed(facts, member)).FirstOrDefault(found => found is not null);
     }
 
     /// <summary>Returns whether a member runs while others miss it from the moment of its join.</summary>
