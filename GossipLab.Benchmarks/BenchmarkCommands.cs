@@ -172,14 +172,22 @@ internal static class BenchmarkCommands
         {
             Description = "Judges only the recordings with several faults in this folder; see situations/record.sh",
         };
+        var repairs = new Option<string>("--repairs")
+        {
+            Description = "Checks only that each recording in this folder whose repair lost keys had a warning",
+        };
         var command = new Command("logs", "Diagnoses recorded logs of real agents and compares the result with the "
             + "true cause. Then measures time and memory for large logs, except with --quick. Exits with code 1 if "
-            + "more than one cause is wrong or a limit is exceeded.") { Quick, situations };
+            + "more than one cause is wrong or a limit is exceeded.") { Quick, situations, repairs };
         command.SetAction(async (given, _) =>
         {
-            var isPassed = given.GetValue(situations) is { } folder ? RecordedSituation.Print(folder, Console.Out)
-                : RecordedLog.Print(Console.Out)
-                    && (given.GetValue(Quick) || await LargeLogBenchmark.RunAsync(Console.Out));
+            var isPassed = (given.GetValue(situations), given.GetValue(repairs)) switch
+            {
+                ({ } folder, _) => RecordedSituation.Print(folder, Console.Out),
+                (_, { } folder) => RecordedRepair.Print(folder, Console.Out),
+                _ => RecordedLog.Print(Console.Out)
+                    && (given.GetValue(Quick) || await LargeLogBenchmark.RunAsync(Console.Out)),
+            };
             return isPassed ? 0 : 1;
         });
         return command;

@@ -33,6 +33,7 @@ internal static class DataLosses
         warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => DescribeAfterRestarts(facts, [.. same])));
         warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));
         warnings.AddRange(WipedShards.Describe(facts));
+        warnings.AddRange(AbandonedShards.Describe(facts));
         warnings.AddRange(TakenAddress.DescribeLoss(facts));
         if (facts.Survivors.Count > 0)
         {
@@ -61,7 +62,7 @@ internal static class DataLosses
             }
         }
 
-        warnings.AddRange(ofServers);
+        warnings.AddRange(ofServers.Select(warning => DroppedEntries.WithRescue(facts, warning)));
         warnings.AddRange(UnassignedSlots.DescribeLoss(facts));
         warnings.AddRange(EmptiedSlots.DescribeLoss(facts));
         warnings.AddRange(DescribeLateCopies(facts, warnings));
@@ -189,7 +190,7 @@ internal static class DataLosses
     }
 
     private static bool IsNear(List<DataWarning> warnings, TimeSpan at) =>
-        warnings.Exists(warning => (warning.At - at).Duration() <= MaxReconnect);
+        warnings.Exists(warning => warning.ExplainsTakeovers && (warning.At - at).Duration() <= MaxReconnect);
 
     private static IEnumerable<string> DescribeCopies(LogFacts facts)
     {

@@ -20,6 +20,9 @@ internal sealed record DataWarning(TimeSpan At, string Text)
 
     /// <summary>Whether the text says how to save keys that a node may still have.</summary>
     public bool HasRescue { get; init; }
+
+    /// <summary>Whether it also stands for a takeover or a copy at about its time. Default: true.</summary>
+    public bool ExplainsTakeovers { get; init; } = true;
 }
 
 /// <summary>How much data a warning can be about, from least to most.</summary>

@@ -92,7 +92,9 @@ internal static class DestructiveRepairs
         }
 
         // Without a majority on any side, the verdicts come with the repair. Two such repairs cost 3 and 5 keys.
-        return primaries.Length < MinPrimaries - 1 || facts.Log.IsFiltered ? null
+        var isReplicaAway = diagnosis.State?.Absent.Any(one =>
+            StaleReplicas.FindPrimary(facts, one.Member, facts.End) is { } primary && primaries.Contains(primary));
+        return (primaries.Length < MinPrimaries - 1 && isReplicaAway != true) || facts.Log.IsFiltered ? null
             : $"{steps} As a cut ends, old suspicions can let a replica take over that lacks the last writes of its "
                 + "primary.";
     }

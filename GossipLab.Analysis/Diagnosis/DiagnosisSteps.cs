@@ -58,7 +58,7 @@ internal static class DiagnosisSteps
         var others = unexplained.Concat(isExplained ? [] : harmless);
         var lagging = LaggingReplicas.Find(facts, causes, state);
         var dated = causes.ConvertAll(one => Date(facts, Reservations.Add(facts, one), state, lagging));
-        return DestructiveRepairs.Prevent(facts, cautions, new ClusterDiagnosis
+        var diagnosis = new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
             Verdict = VerdictOf(isExplained, question, gap),
@@ -85,7 +85,8 @@ internal static class DiagnosisSteps
             OneSided = MinorityVerdicts.Find(facts, causes),
             Restarts = [.. facts.Restarts],
             Activities = MemberActivity.Of(log),
-        });
+        };
+        return ForcedFailovers.WithLimit(facts, DestructiveRepairs.Prevent(facts, cautions, diagnosis));
     }
 
     private static string? DescribeUnusable(ClusterLog log) =>
@@ -107,7 +108,7 @@ internal static class DiagnosisSteps
         dated = EmptyVoters.WithOrder(facts, LastingFaultAdvice.Complete(facts, dated, state), state);
         dated = AbsentReplicas.WithRescue(facts, StaleReplicas.WithRescue(facts, dated, state), state);
         dated = SharedIds.WithCopy(facts, PartitionSides.WithInnerCut(facts, dated), state);
-        dated = LaggingReplicas.WithOrder(facts, dated, lagging);
+        dated = LaggingReplicas.WithOrder(facts, RestartedVoters.WithRescue(facts, dated), lagging);
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 

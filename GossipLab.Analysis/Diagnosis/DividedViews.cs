@@ -120,6 +120,7 @@ internal static class DividedViews
             .SelectMany(cause => cause.Members).ToHashSet();
         var ranUntil = FindOutlived(facts, state.Absent)
             .Where(outage => !explained.Contains(outage.Member) && IsMutual(facts, outage))
+            .Where(outage => !PausedMachines.Explains(facts, causes, outage))
             .Max(outage => facts.Log.Members[outage.Member].Last);
         return ranUntil switch
         {

@@ -13,6 +13,7 @@ internal static class DroppedEntries
 
     // The first leader of a cluster can lose its term with some entries under way.
     private const int MinHistory = 10;
+    private const string Export = "consul kv export -stale";
     private static readonly TimeSpan Registering = TimeSpan.FromSeconds(30);
     private static readonly PhraseSearch WholeLog = new(ProgramCatalog.Logs.SelectMany(log => log.WholeLogMarks));
 
@@ -40,6 +41,21 @@ internal static class DroppedEntries
             + "servers had restarted with old data or none. Check the latest keys, and give whole logs.";
     }
 
+    /// <summary>Adds to a warning that servers which dropped entries at its time can still have those keys.</summary>
+    public static DataWarning WithRescue(LogFacts facts, DataWarning warning)
+    {
+        var drop = EventIndex.Within(facts.Log.Side.Of(LogEventKind.EntriesDropped), warning.At, facts.End)
+            .Where(found => found.At <= warning.At + Registering || IsOfReturn(found))
+            .LastOf(found => found.Number >= MinSuspicious && MayHaveApplied(facts, found));
+        var rescue = drop is { } line && !warning.Text.Contains(Export, StringComparison.Ordinal)
+            ? AdviseRescue(facts, line) : "";
+        return rescue.Length == 0 ? warning : warning with { Text = warning.Text + rescue, HasRescue = true };
+
+        // A server that was away at that time drops them when it is back.
+        bool IsOfReturn(LogEvent found) => facts.OutagesOf(found.Author)
+            .Any(outage => outage.Contains(warning.At) && found.At <= outage.End + Registering);
+    }
+
     /// <summary>Returns whether a server has dropped all its entries since a time.</summary>
     public static bool HasDroppedAll(LogFacts facts, int server, TimeSpan since) => facts.Log.Side
         .Of(LogEventKind.EntriesDropped)
@@ -59,9 +75,7 @@ internal static class DroppedEntries
             && !(facts.Next(one.Author, LogEventKind.Started, one.At)?.At < drop.At));
         if (alone is null && !isWhole)
         {
-            // A server that has just started has not applied them.
-            var kept = facts.By(drop.Author, drop.At - ProblemPeriod.Pause, drop.At).Any(facts.Restarts.Contains)
-                ? "" : AdviseRescue(facts, drop);
+            var kept = MayHaveApplied(facts, drop) ? AdviseRescue(facts, drop) : "";
             return new DataWarning(drop.At, $"{start}, after a restart of {facts.NamesOf(restarted)}. That is harmless "
                 + "if they were never acknowledged, but not if a restart was with old data or none. Check the latest "
                 + $"keys.{kept}") { HasRescue = kept.Length > 0 };
@@ -81,6 +95,10 @@ internal static class DroppedEntries
         };
     }
 
+    // A server that has just started has not.
+    private static bool MayHaveApplied(LogFacts facts, LogEvent drop) =>
+        !facts.By(drop.Author, drop.At - ProblemPeriod.Pause, drop.At).Any(facts.Restarts.Contains);
+
     private static string DescribeDrop(LogFacts facts, LogEvent drop)
     {
         var bound = drop.Number == byte.MaxValue ? "at least " : "";
@@ -98,7 +116,7 @@ internal static class DroppedEntries
                 .Select(one => one.Author).Distinct().Order(),
         ];
         return running.Length == 0 ? "" : $" The old keys can still be in the memory of {facts.NamesOf(running)}: "
-            + "before any restart, run \"consul kv export -stale\" there. Then restart these, as they can fail to "
+            + $"before any restart, run \"{Export}\" there. Then restart these, as they can fail to "
             + "apply new writes.";
     }
 

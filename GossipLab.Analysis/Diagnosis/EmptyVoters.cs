@@ -18,12 +18,25 @@ internal static class EmptyVoters
             yield break;
         }
 
-        var risk = !HasRivals(facts, empty) ? "Copy all data folders." : "At the address of a voter, an empty server "
-            + "votes for any other, also for one that lacks writes. So if there is no leader, copy all data folders, "
-            + "and keep the empty servers stopped until the others have elected one.";
+        var risk = !HasRivals(facts, empty)
+            ? $"Copy all data folders. Then bring back {facts.NamesOf([.. facts.Servers.Except(empty)])} with its data."
+            : "At the address of a voter, an empty server votes for any other, also for one that lacks writes. So if "
+                + "there is no leader, copy all data folders, and keep the empty servers stopped until the others have "
+                + "elected one.";
         yield return $"{facts.NamesOf(empty)} last started with an empty data folder, and no election follows in these "
             + $"logs. {risk} If the servers that have data elect none, see the guide \"Watching a running cluster\" "
             + "on a recovery. It tells how to find the server with the most data.";
+    }
+
+    /// <summary>Returns a sentence for the headline if such servers have found no leader; otherwise null.</summary>
+    public static string? DescribeLasting(LogFacts facts, EndState state)
+    {
+        var empty = Find(facts, state);
+        var hasNoLeader = empty.Count > 0 && empty.TrueForAll(server => facts.Log.Elections.Any(found =>
+            found.Kind == LogEventKind.LeaderMissing && found.Author == server
+            && facts.Next(server, LogEventKind.Started, found.At) is null));
+        return hasNoLeader && 2 * empty.Count > facts.Servers.Count
+            ? $"{facts.NamesOf(empty)} started without data, and no election follows, so writes may fail." : null;
     }
 
     /// <summary>Returns the lasting end of a server with the step that has to come before any start.</summary>

@@ -13,6 +13,15 @@ internal static class EndGroups
     // The members of one rolling restart are away for similar times.
     private static readonly TimeSpan MaxDifference = TimeSpan.FromSeconds(30);
 
+    /// <summary>Returns a space and a sentence if only some of the members refuse connections; else nothing.</summary>
+    public static string DescribeUnproved(LogFacts facts, List<ProcessEnd> ends)
+    {
+        int[] refusing = [.. ends.Where(end => end.IsRefusing).Select(end => end.Member).Distinct().Order()];
+        int[] others = [.. ends.Select(end => end.Member).Except(refusing).Order()];
+        return refusing.Length == 0 || others.Length == 0 || !facts.Log.Program.ReportsProbes ? ""
+            : $" Only {facts.NamesOf(refusing)} refused connections, so {facts.NamesOf(others)} can also be paused.";
+    }
+
     /// <summary>Returns the first end, and those that came together with it or in turn after it.</summary>
     public static List<ProcessEnd> Narrow(LogFacts facts, List<ProcessEnd> group)
     {

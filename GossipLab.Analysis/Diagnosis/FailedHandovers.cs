@@ -41,9 +41,14 @@ internal static class FailedHandovers
         from timeout in facts.Log.Side.Of(LogEventKind.FailoverTimedOut).LatestFirst().DistinctBy(one => one.Author)
         where IsOfOwnRequest(facts, timeout) && !facts.By(timeout.Author, timeout.At, facts.End)
             .Any(found => found.Kind is LogEventKind.Promoted or LogEventKind.Synchronized)
+
+        // Beside a primary that has lost its keys, the offsets become the same only as the replica drops its own.
+        let advice = facts.Survivors.Count > 0 || NewIdentities.FindUnreplaced(facts).Any()
+            ? ". Save its keys before it reaches its primary."
+            : ", and may lack writes. If its primary runs, do not stop that before INFO replication shows the same "
+                + "offset at both."
         select $"The requested failover to {facts.NameOf(timeout.Author)} timed out at {facts.TimeOf(timeout.At)}, "
-            + "so it is still a replica, and may lack writes. If its primary runs, do not stop that before INFO "
-            + "replication shows the same offset at both.").Take(MaxTold);
+            + $"so it is still a replica{advice}").Take(MaxTold);
 
     /// <summary>Returns the line of each primary that is shut down while its replica is behind.</summary>
     public static IEnumerable<LogEvent> FindLastingLags(LogFacts facts) =>
@@ -57,9 +62,21 @@ internal static class FailedHandovers
         from lag in FindLastingLags(facts)
         let slots = WasReplacedBefore(facts, lag) ? "" : " Its slots take no requests until it is back or replaced."
         let extent = lag.Number is null ? "was behind, by writes or only by pings" : "had not confirmed some writes"
+        let order = !HasNewerSnapshot(facts, lag) ? "" : " Its final snapshot is the newer copy, unless it had itself "
+            + "lost keys before. So stop that replica, which can take over by itself, and start the primary. Start the "
+            + "replica when CLUSTER NODES on the other primaries does not flag that as failed."
         select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica "
-            + $"{extent}.{slots} Copy its files before you start it: after a failover it drops such writes.")
+            + $"{extent}.{slots} Copy its files before you start it: after a failover it drops such writes.{order}")
         .Take(MaxTold);
+
+    /// <summary>Returns whether such a primary has saved what its replica lacks, and is not replaced.</summary>
+    /// <remarks>With Valkey 9.1.0, that file had 153,248 keys, and the failover left 97,099.</remarks>
+    public static bool HasNewerSnapshot(LogFacts facts, LogEvent lag) => lag.Number is not null
+        && facts.Authors.Any(replica => ShardMembers.FindPrimaryAtEnd(facts, replica) == lag.Author)
+        && !facts.Within(lag.At - ProblemPeriod.Pause, facts.End)
+            .Any(found => found.Kind == LogEventKind.Promoted && found.Author != lag.Author)
+        && !WasReplacedBefore(facts, lag)
+        && facts.Log.Side.Of(LogEventKind.Saved).Any(save => save.Author == lag.Author && save.At >= lag.At);
 
     /// <summary>Returns whether the log of a primary ends while its shutdown waits for a replica.</summary>
     public static bool IsAwaitingReplicas(LogFacts facts, int member) => facts.Log.Side.Of(LogEventKind.ReplicasAwaited)

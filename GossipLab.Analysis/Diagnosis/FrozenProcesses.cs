@@ -49,7 +49,8 @@ internal static class FrozenProcesses
         cut is { Kind: FaultKind.Partition, Members: [var member] }
         && cut.Outages.FirstOrDefault(outage => outage.Member == member) is { FirstFailure: { } verdict } first
         && !facts.By(member, cut.Period.From, verdict.At + Settling).Any()
-        && PartitionSides.HangsAcross(facts, member, [.. first.Accusers], first.From, first.To);
+        && (PartitionSides.HangsAcross(facts, member, [.. first.Accusers], first.From, first.To)
+            || PausedMachines.FindSilence(facts, first) is not null);
 
     /// <summary>Adds such a freeze to the title of its cut.</summary>
     public static LikelyCause WithFreezeBeforeCut(LogFacts facts, LikelyCause cut) => !HungBeforeCut(facts, cut) ? cut
@@ -123,8 +124,9 @@ internal static class FrozenProcesses
     private static bool IsProved(LogFacts facts, LogOutage outage) =>
         outage.IsFailed && IsStated(facts, outage) && IsFrozen(facts, outage);
 
-    // What it reports before, or about a member that others suspect too, belongs to other incidents.
-    private static bool IsOf(LogFacts facts, LogEvent found, LogOutage outage) => found.Kind != LogEventKind.Started
+    /// <summary>Returns whether a line is a result of the freeze that an outage shows.</summary>
+    /// <remarks>What it reports before, or about one that others suspect too, belongs to other incidents.</remarks>
+    public static bool IsOf(LogFacts facts, LogEvent found, LogOutage outage) => found.Kind != LogEventKind.Started
         && found.Concerns(outage.Member) && found.At >= outage.From - Settling
         && (found.At >= outage.From || (found.Subject == outage.Member && found.Kind != LogEventKind.OnlyTcpAnswered))
         && (outage.IsOpen || (found.At <= outage.End + Settling && !IsOfNextFailure(facts, found, outage)))
@@ -141,10 +143,13 @@ internal static class FrozenProcesses
     private static bool IsStated(LogFacts facts, LogOutage outage) => outage.IsListening
         && facts.Log.Members[outage.Member].HasFile && (outage.IsFailed || outage.End - outage.From >= 2 * MinFreeze);
 
-    // The member wrote nothing until it was back, and then at once; one that is only slow writes on. Without its log,
-    // an accepted connection without an answer shows that the machine runs and the process does not. One witness
-    // cannot tell that from a slow process. A process that accuses others is not frozen.
-    private static bool IsFrozen(LogFacts facts, LogOutage outage)
+    /// <summary>Returns whether an outage is that of a frozen process.</summary>
+    /// <remarks>
+    /// The member wrote nothing until it was back, and then at once; one that is only slow writes on. Without its log,
+    /// an accepted connection without an answer shows that the machine runs and the process does not. One witness
+    /// cannot tell that from a slow process. A process that accuses others is not frozen.
+    /// </remarks>
+    public static bool IsFrozen(LogFacts facts, LogOutage outage)
     {
         var member = facts.Log.Members[outage.Member];
         if (outage.IsRefusing || facts.About(outage.Member, outage.From, outage.End).Any(found =>

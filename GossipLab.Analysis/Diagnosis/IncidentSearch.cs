@@ -28,9 +28,9 @@ internal sealed class IncidentSearch(LogFacts facts)
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
         ForgottenMembers.Find, MovedMembers.FindUnknown, PartialPartitions.Find, SecondPool.Find, SlowLoads.Find,
         RestartedPrimaries.FindStandalone, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find,
-        OwnReports.Crash, StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, OneWayCuts.Find,
-        ManySides.Find, Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen, NetworkCauses.FaultyLink,
-        NetworkCauses.BlockedUdp,
+        OwnReports.Crash, StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, PausedMachines.Find,
+        OneWayCuts.Find, ManySides.Find, Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen,
+        NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
     ];
 
     // These rest on the figures of all that remains.

@@ -74,5 +74,6 @@ internal sealed record LaggingReplicas(int? Primary, int[] Replicas, int[] Runni
 
     // Then the replica can have the better copy.
     private static bool HasPrimaryRestarted(LogFacts facts, int replica, int? primary) => facts.Restarts.Any(start =>
-        start.Author == primary && facts.Next(replica, LogEventKind.Synchronized, start.At) is null);
+        (primary is null ? ReplicaCauses.IsPrimary(facts, start.Author) : start.Author == primary)
+        && facts.Next(replica, LogEventKind.Synchronized, start.At) is null);
 }

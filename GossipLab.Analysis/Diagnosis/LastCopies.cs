@@ -26,7 +26,8 @@ internal static class LastCopies
         var running = facts.Authors.Except(gone).ToList();
         var waiting = running.FindAll(member => StaleReplicas.HasUnreplacedPrimary(facts, state, member));
         var alone = running.Where(member => IsStillRefused(facts, member))
-            .Where(member => !LastEvidence.IsRefusedByRunning(facts, member)).Union(waiting).Order().ToList();
+            .Where(member => !LastEvidence.IsRefusedByRunning(facts, member)).Union(waiting)
+            .Where(member => !ReplicaCauses.IsPrimary(facts, member)).Order().ToList();
         foreach (var warning in DescribeWithoutPrimary(facts, alone, state))
         {
             yield return warning;
@@ -135,7 +136,8 @@ internal static class LastCopies
         var doubt = replicas.TrueForAll(member => HasGotKeys(facts, member)) ? ""
             : " The logs do not rule out that it is empty: check INFO keyspace before you promote it. It can also have "
                 + "the keys of a former shard: RANDOMKEY has to return one, whose CLUSTER KEYSLOT its primary owns.";
-        var hasOtherSteps = state.MayLackMembers || NewerSnapshots.Describe(facts, state).Any();
+        var hasOtherSteps = state.MayLackMembers || NewerSnapshots.Describe(facts, state).Any()
+            || FailedHandovers.FindLastingLags(facts).Any(lag => FailedHandovers.HasNewerSnapshot(facts, lag));
         var wait = hasOtherSteps ? "" : " Unless the files of the primary are the newer copy, start it only after a "
             + "failover. If it has ended and none comes within a minute, run CLUSTER FAILOVER FORCE on the replica "
             + "that got writes last. That can be one that is stopped or frozen; wake no older one before.";

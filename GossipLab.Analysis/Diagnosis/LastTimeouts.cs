@@ -71,7 +71,8 @@ internal static class LastTimeouts
                 .Any(found => OwnLines.IsStartOrStop(found) || IsMeeting(found))
             || facts.Log.RaftConnections.Any(found => found.At >= from && ShowsRepair(found));
 
-        bool IsMeeting(LogEvent found) => found.Kind == LogEventKind.Joined && ShowsRepair(found);
+        bool IsMeeting(LogEvent found) => found.Kind == LogEventKind.Joined && ShowsRepair(found)
+            && !(timeout.IsSync && found.IsSecondPool);
 
         // A firewall can block a single direction, so the other one does not outweigh a later timeout.
         bool ShowsRepair(LogEvent found) =>

@@ -137,7 +137,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         if (last is not { Kind: LogEventKind.LeadershipLost } end || facts.Log.IsFiltered
             || facts.Vacancies.Exists(one => one.Election is null) || facts.End - end.At <= UsualElection
             || facts.Log.KnownLeaders.Any(found => found.At > end.At) || KnewSuccessor(facts, end)
-            || LoneLeaders.Outlasts(facts, end))
+            || LoneLeaders.Outlasts(facts, end) || WasReplacedBefore(facts, end))
         {
             return null;
         }
@@ -147,6 +147,12 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             ? $"{facts.AuthorOf(end)} stepped down as the leader at {facts.TimeOf(end.At)}, and these logs have no "
                 + "election since, so writes may fail." : null;
     }
+
+    // A leader that stood still steps down only when it wakes up.
+    private static bool WasReplacedBefore(LogFacts facts, LogEvent end) =>
+        facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired) is { } won
+        && won.Author != end.Author && RaftServers.Leads(facts, won.Author)
+        && !facts.OutagesOf(won.Author).Any(outage => outage.IsOpen && outage.Listers.Any(one => one != end.Author));
 
     /// <summary>Tells of a leader that stepped down when a past gap began, and had no successor; else null.</summary>
     public static string? DescribeStepDown(LogFacts facts, Interruption gap)

@@ -119,7 +119,7 @@ internal static class LoneLeaders
         {
             return $"Do not just start a server with its old data: {facts.NameOf(lone.Author)} leads without it. To "
                 + $"keep the data of {facts.NameOf(lone.Author)}, move the data folder of {facts.NamesOf(servers)} "
-                + "aside.";
+                + "aside. If a process is only paused, end it first: it would go on with its old data.";
         }
 
         return FindRecoveries(facts).FirstOf(alone => FindOldLeader(facts, alone) is null) is { } recovery

@@ -260,9 +260,15 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             : "";
 
     // Those that are needed can also be frozen or cut off, so a start need not be the remedy.
-    private static string AdviseOrder(LogFacts facts, int[] removed, int[] needed) =>
-        $" A server that was removed earlier has no vote, which holds for {facts.NamesOf(removed)}: "
-        + $"bring back {facts.NamesOf(needed)} first. A start without the old data can lose writes.";
+    private static string AdviseOrder(LogFacts facts, int[] removed, int[] needed)
+    {
+        var hasNew = Array.Exists(removed, server => facts.About(server).All(found => found.Kind != LogEventKind.Left)
+            && facts.Next(server, LogEventKind.Started, TimeSpan.MinValue)?.Number == 0
+            && facts.Restarts.All(start => start.Author != server));
+        var which = hasNew ? "is new or was removed earlier" : "was removed earlier";
+        return $" A server that {which} has no vote, which holds for {facts.NamesOf(removed)}: "
+            + $"bring back {facts.NamesOf(needed)} first. A start without the old data can lose writes.";
+    }
 
     // Connections then time out in both directions, and at every port.
     private static string? DescribeCut(LogFacts facts, IReadOnlyList<LikelyCause> causes, int[] running)

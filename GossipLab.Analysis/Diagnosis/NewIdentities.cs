@@ -24,7 +24,8 @@ internal static class NewIdentities
         + "that brings back the slots, but not the keys that it lacks. Do the rest only after that.";
 
     private const string AfterWipe = "No known replica of that primary has keys, so no failover helps. Look for "
-        + "the old volumes or a backup first. Without them, its slots have to be assigned again, and are empty.";
+        + "the old volumes or a backup first. Without them, its slots have to be assigned again, and are empty: "
+        + "remove the old ids, and run \"redis-cli --cluster fix\" or CLUSTER ADDSLOTS.";
 
     private const string AfterJoin = "If CLUSTER NODES lists slots for the old id, check INFO keyspace on its replica, "
         + "and run CLUSTER FAILOVER FORCE there if that has the keys. Otherwise look for the old volumes or a backup.";

@@ -20,9 +20,9 @@ internal static class NewerSnapshots
         let contact = FindLastContact(facts, replica, primary.Member)
         where contact + ReplicationPeers.Closing < save?.At
 
-        // After a crash, the primary can lack what the replica has.
-        where !facts.Restarts.Where(facts.Starts.IsAfterCrash)
-            .Any(start => start.Author == primary.Member && start.At > contact && start.At < save?.At)
+        // After a crash, or without its volume, the primary can lack what the replica has.
+        where !facts.Restarts.Any(start => start.Author == primary.Member && start.At > contact && start.At < save?.At
+            && (facts.Starts.IsAfterCrash(start) || RestartedPrimaries.HasLoadedNoKeys(facts, start)))
         where facts.Next(primary.Member, LogEventKind.Promoted, save.GetValueOrDefault().At) is null
         select Describe(facts, replica, save.GetValueOrDefault())).Take(MaxTold);
 

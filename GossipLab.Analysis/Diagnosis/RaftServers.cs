@@ -271,8 +271,8 @@ internal static class RaftServers
         let election = facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired)
         where election?.Author == absent.Member && Leads(facts, absent.Member) && last - absent.Since.At > MaxLease
         where !LoneLeaders.IsLone(facts, election.GetValueOrDefault())
-        select $"But {facts.NameOf(absent.Member)} was the leader as of its last line at {facts.TimeOf(last)}, so its "
-            + $"side had the quorum.{DescribeOtherSide(facts, causes, absent.Member)}").FirstOrDefault();
+        select $"But {facts.NameOf(absent.Member)} was the leader as of its last line at {facts.TimeOf(last)}, so "
+            + DescribeSides(facts, causes, absent.Member)).FirstOrDefault();
 
     /// <summary>Says who leads beside a cut that lasts, if only that keeps servers away; otherwise null.</summary>
     public static string? DescribeLeaderBesideCut(LogFacts facts, List<LikelyCause> causes, EndState state)
@@ -292,7 +292,7 @@ internal static class RaftServers
             + "side had the quorum." : null;
     }
 
-    private static string DescribeOtherSide(LogFacts facts, List<LikelyCause> causes, int leader)
+    private static string DescribeSides(LogFacts facts, List<LikelyCause> causes, int leader)
     {
         int[] others =
         [
@@ -302,11 +302,15 @@ internal static class RaftServers
         ];
         var isListedByServer = DividedViews.LastingOf(facts, leader).SelectMany(outage => outage.Listers)
             .Any(lister => facts.Servers.Contains(lister) || !facts.AreAllServersKnown);
+        const string Quorum = "its side had the quorum.";
+        const string Writes = "Writes through servers that list it as failed still fail.";
         return (others, isListedByServer) switch
         {
-            ([], true) => " Writes through servers that list it as failed still fail.",
-            ([], false) => "",
-            _ => $" The partition separates it from {facts.NamesOf(others)}.",
+            ([], true) => $"{Quorum} {Writes}",
+            ([], false) => Quorum,
+            _ when facts.AreAllServersKnown && !facts.Servers.Except(others).Except([leader]).Any() =>
+                $"Raft still reached other servers, and only the gossip is cut. {Writes}",
+            _ => $"{Quorum} The partition separates it from {facts.NamesOf(others)}.",
         };
     }
 

@@ -19,6 +19,7 @@ internal static class Removals
     [
         .. from line in facts.Log.Side.Of(LogEventKind.Reaped).LatestFirst().DistinctBy(found => found.Subject)
            where known.TrueForAll(one => one.Member != line.Subject)
+               && !known.Exists(one => one.Member == line.Author && one.Kind == Absence.Unreached)
                && !(facts.Log.Members[line.Subject].Last > line.At) && !facts.Log.IsFiltered
                && !facts.About(line.Subject, line.At, facts.End).Any(found => found.Kind == LogEventKind.Joined)
            select new AbsentMember(line.Subject, Absence.LeftOrRemoved, new(line.At, TimeBasis.Noticed))

@@ -36,7 +36,8 @@ internal static class ServerLinks
         var explained = problems.ToHashSet();
         var last = timeouts[^1].At;
         var meeting = facts.Within(last, facts.End).FirstOf(found =>
-            found is { Kind: LogEventKind.Joined, IsSecondPool: true } && members.Any(found.Concerns));
+            found is { Kind: LogEventKind.Joined, IsSecondPool: true }
+            && timeouts.Exists(timeout => found.Concerns(timeout.Author) && found.Concerns(timeout.Subject)));
         var cause = new LikelyCause(FaultKind.BlockedRaft, members)
         {
             Title = $"Connections between {between} timed out, both of Raft and of the WAN pool. The LAN pool need not "

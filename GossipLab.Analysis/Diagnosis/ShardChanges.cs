@@ -64,8 +64,8 @@ internal static class ShardChanges
         var fate = (served, StaleReplicas.FindCopyOfPrimary(facts, won)) switch
         {
             (null, _) => $"{primary} drops its own when it returns, and so does a replica of it that is away: first "
-                + $"copy the data files of each. If {primary} only hangs, block its way to the client port of {name}, "
-                + "wake it, and run SAVE there.",
+                + $"copy the data files of each. If {primary} only hangs, cut it off from all other nodes, wake it, "
+                + "and run SAVE there.",
             (_, { } own) =>
                 $"{facts.AuthorOf(own)} dropped its own when it copied {name} at {facts.TimeOf(own.At)}. {check}",
             ({ } copy, null) => $"A node copied {name} at {facts.TimeOf(copy.At)}. If that was not {primary}, copy the "

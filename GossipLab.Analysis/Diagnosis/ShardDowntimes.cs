@@ -31,6 +31,12 @@ internal static class ShardDowntimes
         let stop = downtime.Stop.At
         let start = downtime.Start.At
 
+        // A process with a new id has no slots, so its start ends nothing.
+        where !facts.By(downtime.Start.Author, start, start + MaxSettling)
+            .Any(found => found.Kind == LogEventKind.Identified)
+        where !NewIdentities.FindOutside(facts)
+            .Exists(one => one.Member == downtime.Start.Author && one.Since.At < stop)
+
         // A primary that waits for its replicas pauses writes, and still serves reads.
         let hasWaited = EventIndex.Within(facts.Log.Side.Of(LogEventKind.ReplicasAwaited), stop - Moment, start)
             .Any(found => found.Author == downtime.Start.Author)

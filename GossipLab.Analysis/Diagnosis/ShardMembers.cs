@@ -20,13 +20,17 @@ internal static class ShardMembers
     {
         var address = FollowedBefore(line);
         var primary = StaleReplicas.FindPrimary(facts, line.Author, line.At);
-        return facts.Within(line.At, facts.End).FirstOf(found => found.Kind switch
+        var next = facts.Within(line.At, facts.End).FirstOf(found => found.Kind switch
         {
+            LogEventKind.Joined => found.Subject == primary && !found.IsInferred,
             LogEventKind.Promoted => found.Author != line.Author && address >= 0 && FollowedBefore(found) == address,
             LogEventKind.Available => found.Author == primary && StaleReplicas.IsOfPrimary(facts, found)
                 && facts.By(found.Author, line.At, found.At).Any(one => one.Kind == LogEventKind.Started),
             _ => false,
         });
+
+        // A primary that wakes up writes no line. The others clear its flag.
+        return next is { Kind: LogEventKind.Joined } cleared ? cleared with { Author = cleared.Subject } : next;
 
         int? FollowedBefore(LogEvent own) => facts.By(own.Author, TimeSpan.MinValue, own.At)
             .LastOf(found => found.Kind == LogEventKind.Following)?.Address;

@@ -19,8 +19,8 @@ internal static class StaleReplicas
     public static readonly TimeSpan ReplicationTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>How to save what an old primary has in memory. Tried with Redis 8.8.0 and Valkey 9.1.0.</summary>
-    public const string RescueOfHung = "If it only hangs, block its way to the client port of its successor before you "
-        + "wake it, and then run SAVE there";
+    public const string RescueOfHung =
+        "If it only hangs, cut it off from all other nodes before you wake it, and then run SAVE there";
 
     /// <summary>Returns a warning for each of the last such takeovers.</summary>
     public static IEnumerable<DataWarning> Describe(LogFacts facts) => facts.Log.Program.ReportsProbes ? []

@@ -207,7 +207,8 @@ internal static class StateRemarks
             [{ Kind: Absence.Removed or Absence.NotRejoined or Absence.Unreached, Member: var server }]
             && facts.Servers.Count == RaftServers.UsualMinimum
             && !causes.Exists(cause => Consistency.IsEnd(cause) && cause.Affected.Contains(server));
-        return isOnly && !LacksLeader(facts, absent[0].Member)
+        var isLeader = RaftServers.DescribeMissedLeader(facts, causes, state) is not null;
+        return isOnly && !isLeader && !LacksLeader(facts, absent[0].Member)
             ? $"Stop no other server until {facts.NameOf(absent[0].Member)} is back and votes: writes need a majority "
                 + "of the voters." : null;
     }
@@ -301,7 +302,7 @@ internal static class StateRemarks
             FailedStores.DescribeLasting(facts, causes), TlsFailures.DescribeLasting(facts, causes),
             LeaderVacancy.DescribeStepDown(facts), TakeoverSplits.DescribeLasting(facts, causes),
             UnfinishedLeaves.DescribeLasting(facts), EmptyServers.DescribeLasting(causes, state),
-            DuplicateIds.DescribeLasting(facts, causes, state),
+            DuplicateIds.DescribeLasting(facts, causes, state), EmptyVoters.DescribeLasting(facts, state),
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
         foreach (var sentence in incidents.Prepend(DescribeRefusedReturn(facts, causes, state))

@@ -197,7 +197,7 @@ internal static class StoppedProcesses
                 " after a hang, with no shutdown in the logs: a crash or a kill.",
             EndKind.Restarted => ", with no shutdown in the logs: a crash or a kill.",
             EndKind.Stopped when ends.Exists(end => end.IsUnheard) => ", if these are the logs of all nodes.",
-            EndKind.Stopped => ".",
+            EndKind.Stopped => $".{EndGroups.DescribeUnproved(facts, ends)}",
             _ when ends.Exists(end => end.WasMissedBeforeShutdown(facts)) =>
                 ", but had been missed before that. Either the clocks differ, or another fault came first.",
             _ when ends is [var only] && only.DescribeLateVerdict(facts) is { } late => $". {late}",

@@ -176,19 +176,27 @@ internal static class UnassignedSlots
             : $"the cluster served again at {facts.TimeOf(sign.At)} without {name}";
         var start = $"Data may be lost: {what}, and these logs have no failover. If its slots were given to another "
             + "node (CLUSTER ADDSLOTS, --cluster fix), their keys";
-        if (outage.IsOpen)
-        {
-            return new DataWarning(sign.At, $"{start} are only in the files of {name} and of its replicas: keep those. "
-                + "If these nodes were also removed with CLUSTER FORGET, they start outside the cluster, where they "
-                + "still claim those slots and get no votes.");
-        }
 
         // It has lost its slots, so it becomes a replica.
-        return facts.Next(outage.Member, LogEventKind.Synchronized, sign.At) is { } copy
-            ? new DataWarning(sign.At, $"{start} were only in the files of {name} and of its replicas. {name} dropped "
-                + $"them with the copy that it got at {facts.TimeOf(copy.At)}: look for a backup.")
-            { Extent = LossExtent.PerhapsAll }
-            : null;
+        var shard = facts.Authors.Where(one => StaleReplicas.FindPrimary(facts, one, outage.From) == outage.Member)
+            .Prepend(outage.Member).ToList();
+        List<LogEvent> copies =
+            [.. shard.Select(one => facts.Next(one, LogEventKind.Synchronized, sign.At)).OfType<LogEvent>()];
+        var own = copies.FirstOf(copy => copy.Author == outage.Member);
+        if (own is { } drop && copies.Count == shard.Count)
+        {
+            return new DataWarning(sign.At, $"{start} were only on {name} and its replicas. {name} dropped them with "
+                + $"the copy that it got at {facts.TimeOf(drop.At)}: look for a backup.")
+            { Extent = LossExtent.PerhapsAll };
+        }
+
+        var drops = copies.Count == 0 ? "" : $" That has happened to {DataLosses.ListWithTimes(facts, copies)}.";
+        var text = $"{start} are only on {name} and its replicas. Each drops them once it follows that node, which can "
+            + $"be seconds after its return, also after CLUSTER FORGET.{drops} Before you start one, wake it or repair "
+            + "a cut, copy the data files of those that are missing. Then run SAVE on each that still runs, and keep "
+            + "that file too. If one only hangs, cut it off from all other nodes before you wake it for that.";
+        return outage.IsOpen || own is not null
+            ? new DataWarning(sign.At, text) { Extent = LossExtent.PerhapsAll, HasRescue = true } : null;
     }
 
     // Without full coverage, no primary refuses commands. But a replica follows the node that has got the slots.

@@ -79,7 +79,7 @@ internal static class WipedShards
 
         var replicas = facts.Authors.Where(member => member != primary && facts.By(member, TimeSpan.MinValue, own.At)
             .Any(found => found.Kind == LogEventKind.Following && ReplicationPeers.NamedThen(facts, found, primary)))
-            .ToList();
+            .Union(FindWipedPredecessor(facts, primary, own)).ToList();
         var starts = replicas.Select(member => FindEmptyStart(facts, member)).OfType<LogEvent>()
             .Where(start => !HasKeptKeys(start)).Prepend(own).ToList();
         return replicas.Count > 0 && starts.Count == replicas.Count + 1 ? starts : [];
@@ -89,6 +89,11 @@ internal static class WipedShards
             ? facts.Next(start.Author, LogEventKind.Synchronized, start.At)?.At < own.At
             : facts.Next(primary, LogEventKind.Synchronized, own.At)?.At < start.At;
     }
+
+    // In a rolling restart without volumes, the old primary never becomes a replica of its successor.
+    private static IEnumerable<int> FindWipedPredecessor(LogFacts facts, int primary, LogEvent start) =>
+        facts.By(primary, TimeSpan.MinValue, start.At).LastOf(found => found.Kind == LogEventKind.Promoted) is { } won
+        && StaleReplicas.FindReplaced(facts, won) is { } old && FindEmptyStart(facts, old) is not null ? [old] : [];
 
     // The start under the last id, unless a later one has loaded a backup.
     private static LogEvent? FindEmptyStart(LogFacts facts, int member)

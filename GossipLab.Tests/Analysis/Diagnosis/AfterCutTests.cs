@@ -29,7 +29,7 @@ public sealed class AfterCutTests
 
     [Fact]
     public void An_empty_replica_must_not_be_promoted_while_its_primary_is_cut_off() => Assert.Contains(
-        "Do not promote such a replica", Assert.Single(CopiedAt(EmptySuccessor, "09:56:29").Cautions));
+        "Do not promote such a replica", Assert.Single(CopiedAt(EmptySuccessor, "09:56:29").Rescues));
 
     [Fact]
     public void A_primary_that_copies_such_a_successor_has_lost_its_keys() => Assert.Contains(

@@ -121,7 +121,7 @@ public sealed class FirewallTests
         var incidents = Of("consul-raft-notices-a-cut-before-the-wan-pool").Incidents;
 
         Assert.All(incidents, one => Assert.Equal(IncidentStatus.Over, one.Period.Status));
-        Assert.Contains(incidents, one => $"{one.Period}".StartsWith("noticed at 17:40:42, until 17:41:45"));
+        Assert.Contains(incidents, one => $"{one.Period}".StartsWith("noticed at 17:40:42, until 17:41:46"));
     }
 
     // The requests of c1 are dropped until 03:40:48. From 03:41:08 on, s1 drops new connections.

@@ -33,6 +33,18 @@ public sealed class LaggingReplicaTests
         Assert.Contains(Of(recording).Cautions, text => text.Contains(words, StringComparison.Ordinal));
 
     [Fact]
+    public void No_failover_is_advised_once_that_order_has_brought_the_primary_back() => Assert.Equal(
+        IncidentStatus.Over,
+        Of("redis-primary-is-woken-after-its-replica-is-stopped").Causes
+            .Single(cause => cause.Kind == FaultKind.FailoverBlocked).Period.Status);
+
+    // A repair in a random order cost 102 keys.
+    [Fact]
+    public void A_cut_off_primary_is_saved_if_its_replica_is_away_too() => Assert.StartsWith(
+        "Before you repair the network, copy the data files of n3.",
+        Assert.Single(Of("redis-primary-and-replica-are-cut-off-in-turn").Rescues));
+
+    [Fact]
     public void A_primary_that_refuses_connections_is_not_taken_to_hang() => Assert.DoesNotContain(
         Of("redis-only-the-empty-replica-refuses-commands").Cautions,
         text => text.Contains("first stop", StringComparison.Ordinal));

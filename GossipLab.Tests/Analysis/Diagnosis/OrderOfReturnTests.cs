@@ -21,7 +21,7 @@ public sealed class OrderOfReturnTests
     // It had never saved, so there were no files to copy.
     [Fact]
     public void A_replaced_primary_that_may_hang_is_saved_from_its_memory() => Assert.Contains(
-        "block its way to the client port of its successor before you wake it",
+        "cut it off from all other nodes before you wake it",
         Of("valkey-primary-freezes-after-a-blocked-replication").OngoingFirst[0].Advice);
 
     // n1 lost the majority 4 s before n4, which it had flagged, took over.

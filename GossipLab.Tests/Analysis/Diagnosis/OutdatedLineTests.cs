@@ -46,8 +46,9 @@ public sealed class OutdatedLineTests
         Of(DeafServer).Incidents.SelectMany(one => one.For), evidence => evidence.Text.Contains("was removed"));
 
     [Fact]
-    public void A_lasting_crash_is_listed_before_an_older_shutdown() =>
-        Assert.Equal("s1 and s2 stopped.", Of(DeafServer).OngoingFirst[0].Title);
+    public void A_lasting_crash_is_listed_before_an_older_shutdown() => Assert.Equal(
+        "s1 and s2 stopped. Only s1 refused connections, so s2 can also be paused.",
+        Of(DeafServer).OngoingFirst[0].Title);
 
     [Fact]
     public void A_refused_connection_from_before_the_log_of_a_member_does_not_show_that_it_is_down() =>

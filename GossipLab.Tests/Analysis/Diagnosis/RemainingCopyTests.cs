@@ -6,7 +6,7 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 public sealed class RemainingCopyTests
 {
     [Theory]
-    [InlineData("valkey-slots-of-a-lost-shard-are-reassigned", "only in the files of n2")]
+    [InlineData("valkey-slots-of-a-lost-shard-are-reassigned", "only on n2 and its replicas")]
     [InlineData("valkey-restarts-undo-a-change-of-appendonly", "n2 at 06:20:49 restarted from an append-only file")]
     [InlineData("consul-rotated-before-all-servers-are-wiped", "each came back without the state of Raft")]
     [InlineData("consul-two-wiped-servers-and-a-killed-one", "unless it is still on n3")]

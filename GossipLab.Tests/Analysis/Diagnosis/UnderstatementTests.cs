@@ -72,7 +72,7 @@ public sealed class UnderstatementTests
     // n1 is frozen, and its empty replica is forced to take over.
     [Fact]
     public void A_replaced_primary_that_hangs_is_not_woken_without_a_block() => Assert.Contains(
-        Of("redis-forced-failover").DataWarnings, text => text.Contains("block its way", StringComparison.Ordinal));
+        Of("redis-forced-failover").DataWarnings, text => text.Contains("cut it off", StringComparison.Ordinal));
 
     // n6 has taken over, and is wiped two minutes later.
     [Fact]

@@ -7,6 +7,8 @@
 # With an odd seed the logs lack their start, as after a rotation.
 # With DAYS=N, N repaired faults come first, which take two minutes each. A healthy cluster writes next to nothing, so
 # each gets an earlier date of its own, and the logs read like those of N + 1 days. Do not record across midnight (UTC).
+# With REPAIRS=1, for Redis, two to four faults last while clients write. The logs are copied, and then the faults are
+# repaired in a random order. PROGRAM-SEED.lost has the number of acknowledged keys that are missing afterward.
 set -euo pipefail
 [[ ${ISOLATED:-} ]] || ISOLATED=1 exec unshare --net --mount "$0" "$@"
 program=$1 seed=$2 name=$1-$2 folder=$(mktemp -d)
@@ -90,6 +92,57 @@ play() {
   echo "$fault $who $from $( ((seconds > 0)) && date +%T || echo lasts)" >> "$folder/faults"
 }
 
+copy_logs() {
+  touch "$folder/faults"
+  sort -k 3 "$folder/faults" > "$name.txt"
+  for n in $(seq $members); do
+    echo "==> n$n <=="
+    echo "s#$folder#/data#g" >> "$folder/$n.sed"
+    sed -f "$folder/$n.sed" "$folder/$n.log" | tail -n "+$((1 + $(cat "$folder/$n.skipped" 2> /dev/null || echo 0)))"
+  done > "$name.log"
+}
+
+# Sends standard input to a node, which may be frozen or gone.
+ask() { inside "$1" timeout 1 redis-cli -a secret --no-auth-warning "${@:2}" 2> /dev/null || true; }
+
+# Offers the same new keys to each node, and notes those that one acknowledges.
+write_keys() {
+  local n
+  seq -f "$1-%g" 60 > "$folder/offered"
+  for n in $(seq $members); do
+    sed 's/.*/set & 1/' "$folder/offered" | ask "$n" --no-raw | paste "$folder/offered" - | awk '$2 == "OK" { print $1 }'
+  done >> "$folder/acknowledged"
+  sleep 1
+}
+
+play_repairs() {
+  local lasting=(crash freeze cut-off) repairs=() fault number step
+  for number in $(seq $((2 + RANDOM % 3))); do
+    write_keys "before$number"
+    fault=${lasting[RANDOM % ${#lasting[@]}]}
+    take "$fault"
+    play "$fault" "$taken" 0 0
+    case $fault in
+      crash) if ((RANDOM % 3)); then repairs+=("start $taken"); else sleep 2; start "$taken"; fi ;;
+      freeze) repairs+=("signal $taken CONT") ;;
+      cut-off) repairs+=("repair f$taken") ;;
+    esac
+    write_keys "after$number"
+    sleep $((RANDOM % 25))
+  done
+  sleep 25
+  copy_logs
+  while ((${#repairs[@]} > 0)); do
+    step=$((RANDOM % ${#repairs[@]}))
+    ${repairs[step]}
+    repairs=("${repairs[@]:0:step}" "${repairs[@]:step+1}")
+    sleep $((RANDOM % 20))
+  done
+  sleep 80
+  for number in $(seq $members); do cli "$number" keys '*'; done | sort -u > "$folder/kept"
+  sort -u "$folder/acknowledged" | comm -23 - "$folder/kept" | wc -l > "$name.lost"
+}
+
 ip link add switch type bridge
 ip link set switch up
 for n in $(seq $members); do
@@ -118,6 +171,7 @@ take() {
   taken=${free[place]}
   free=("${free[@]:0:place}" "${free[@]:place+1}")
 }
+[[ ! ${REPAIRS:-} ]] || { play_repairs; exit; }
 for day in $(seq "${DAYS:-0}" -1 1); do
   fault=${earlier[RANDOM % ${#earlier[@]}]}
   take "$fault"
@@ -151,11 +205,4 @@ for number in $(seq "$count"); do
 done
 wait "${players[@]}"
 sleep 80
-
-touch "$folder/faults"
-sort -k 3 "$folder/faults" > "$name.txt"
-for n in $(seq $members); do
-  echo "==> n$n <=="
-  echo "s#$folder#/data#g" >> "$folder/$n.sed"
-  sed -f "$folder/$n.sed" "$folder/$n.log" | tail -n "+$((1 + $(cat "$folder/$n.skipped" 2> /dev/null || echo 0)))"
-done > "$name.log"
+copy_logs

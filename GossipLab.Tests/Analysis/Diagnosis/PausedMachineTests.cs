@@ -1,0 +1,72 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Consul 1.7.3: a process is stopped and its packets are dropped, as in a pause of its machine.</summary>
+public sealed class PausedMachineTests
+{
+    [Theory]
+    [InlineData("consul-machine-of-a-client-is-paused", "n4 stood still for at least 48 seconds")]
+    [InlineData("consul-paused-leader-wakes-up-after-a-kill", "n2 stood still for at least 52 seconds")]
+    [InlineData("consul-paused-leader-is-elected-by-a-wiped-server", "n1 stood still for at least 44 seconds")]
+    public void A_member_that_reports_no_failed_probe_was_not_cut_off(string recording, string title)
+    {
+        var causes = Of(recording).Causes;
+
+        Assert.StartsWith(title, Assert.Single(causes, cause => cause.Kind == FaultKind.FrozenProcess).Title);
+        Assert.DoesNotContain(causes, cause => cause.Kind == FaultKind.Partition);
+    }
+
+    [Fact]
+    public void Two_machines_that_are_paused_together_are_no_partition()
+    {
+        var diagnosis = Of("consul-two-servers-are-paused-for-minutes");
+
+        Assert.Equal(2, diagnosis.Causes.Count(cause => cause.Kind == FaultKind.FrozenProcess));
+        Assert.DoesNotContain("points to the network", diagnosis.State?.Headline);
+    }
+
+    [Fact]
+    public void A_pause_does_not_hide_the_cut_before_it() =>
+        Assert.Contains(Of("consul-learns-of-the-leader-late").Causes, cause => cause.Kind == FaultKind.Partition);
+
+    [Fact]
+    public void The_refusals_of_a_killed_server_do_not_prove_the_end_of_a_paused_one() => Assert.Contains(
+        Of("consul-one-server-is-paused-as-another-is-killed").Causes,
+        cause => cause.Title.EndsWith("so n1 can also be paused.", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_member_that_misses_the_others_after_its_pause_is_cut_off()
+    {
+        var cause = Assert.Single(Of("consul-paused-client-wakes-up-behind-a-cut").Causes);
+
+        Assert.Equal(FaultKind.Partition, cause.Kind);
+        Assert.EndsWith("it seems to have hung: the cut began later.", cause.Title);
+    }
+
+    // A member of the larger side is silent too, once it has given up the smaller one.
+    [Theory]
+    [InlineData("consul-one-log-of-each-side")]
+    [InlineData("consul-two-sides-meet-without-a-leader")]
+    public void A_quiet_member_beside_a_partition_is_not_taken_for_paused(string recording) =>
+        Assert.DoesNotContain(Of(recording).Causes, cause => cause.Kind == FaultKind.FrozenProcess);
+
+    [Fact]
+    public void A_leader_that_wakes_up_and_steps_down_does_not_end_the_term_of_its_successor() =>
+        Assert.DoesNotContain("writes may fail", Of("consul-paused-leader-wakes-up-after-a-kill").State?.Headline);
+
+    // A stale read there had 13 and 20 keys, and one on each other server 10 and 5.
+    [Theory]
+    [InlineData("consul-paused-leader-is-elected-by-a-wiped-server", "n3")]
+    [InlineData("consul-paused-server-returns-with-the-only-copy", "n2")]
+    public void The_keys_that_a_stale_leader_lacks_are_exported_from_the_server_that_dropped_them(
+        string recording, string server) =>
+        Assert.Contains($"in the memory of {server}", Assert.Single(Of(recording).Rescues));
+
+    // With its folder moved aside, it woke up with its old keys.
+    [Fact]
+    public void A_paused_server_is_ended_before_its_data_is_moved_aside() => Assert.Contains(
+        Of("consul-recovery-beside-two-paused-servers").Causes,
+        cause => cause.Advice.Contains("If a process is only paused, end it first", StringComparison.Ordinal));
+}
