@@ -72,10 +72,15 @@ internal static class DestructiveRepairs
     // The logs of the smaller side of a cut have no line about a failover on the other side.
     private static string? DescribeLonePrimaries(LogFacts facts, ClusterDiagnosis diagnosis)
     {
+        var absent = diagnosis.State?.Absent ?? [];
+        var withoutReplica = absent.Where(one => one.Kind == Absence.Unreached).Select(one => (int?)one.Member)
+            .Intersect(absent.Select(one => StaleReplicas.FindPrimary(facts, one.Member, facts.End)))
+            .OfType<int>().ToList();
         int[] primaries =
         [
             .. (diagnosis.State?.Refusing ?? []).Where(member => ReplicaCauses.IsPrimary(facts, member)
-                && facts.By(member).LastOf(MajorityLosses.IsRefusal)?.Kind == LogEventKind.LostMajority),
+                && facts.By(member).LastOf(MajorityLosses.IsRefusal)?.Kind == LogEventKind.LostMajority)
+                .Union(withoutReplica).Order(),
         ];
         var isTold = diagnosis.Incidents.Where(IsOpen).Any(HasOwnRescue);
         if (primaries.Length == 0 || isTold)
@@ -92,9 +97,7 @@ internal static class DestructiveRepairs
         }
 
         // Without a majority on any side, the verdicts come with the repair. Two such repairs cost 3 and 5 keys.
-        var isReplicaAway = diagnosis.State?.Absent.Any(one =>
-            StaleReplicas.FindPrimary(facts, one.Member, facts.End) is { } primary && primaries.Contains(primary));
-        return (primaries.Length < MinPrimaries - 1 && isReplicaAway != true) || facts.Log.IsFiltered ? null
+        return (primaries.Length < MinPrimaries - 1 && withoutReplica.Count == 0) || facts.Log.IsFiltered ? null
             : $"{steps} As a cut ends, old suspicions can let a replica take over that lacks the last writes of its "
                 + "primary.";
     }

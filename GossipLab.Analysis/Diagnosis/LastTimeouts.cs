@@ -58,7 +58,12 @@ internal static class LastTimeouts
 
     private static bool CanCause(LikelyCause incident, LogEvent timeout) => !LeavesPortsOpen(incident)
         && (incident.Members.Count == 0 || incident.Members.Any(timeout.Concerns))
-        && !(incident.Period.Until < timeout.At - MaxAttempt);
+        && !(incident.Period.Until < timeout.At - MaxAttempt) && !IsOfOtherDirection(incident, timeout);
+
+    // A block of the connections to a member does not explain that its own time out.
+    private static bool IsOfOtherDirection(LikelyCause incident, LogEvent timeout) =>
+        incident is { Kind: FaultKind.BlockedTcp, Members: [var member] } && timeout.Author == member
+        && incident.Problems.All(found => found.Author != member);
 
     private static bool LeavesPortsOpen(LikelyCause incident) => incident.IsHarmless || incident.IsRejection
         || incident.Kind is FaultKind.DiskWriteFailed or FaultKind.TlsMismatch or FaultKind.DemotedServer;

@@ -6,6 +6,10 @@ internal static class LastingFaultAdvice
     private const string KeepMajority =
         "Until that is repaired, stop no server that still works: writes need a majority of the servers.";
 
+    private const string BringBack = "If most servers are down, bring them back with their data, first the one that "
+        + "ran last. Do not start empty ones in their place: see the guide \"Watching a running cluster\" on a "
+        + "recovery.";
+
     /// <summary>Returns an incident with these steps at the end of its advice.</summary>
     public static LikelyCause Complete(LogFacts facts, LikelyCause incident, EndState state)
     {
@@ -13,6 +17,7 @@ internal static class LastingFaultAdvice
         {
             { Affected: [] } => null,
             _ when IsOfServerThatRuns(facts, incident) => KeepMajority,
+            _ when IsOfMissingMajority(facts, incident, state) => BringBack,
             _ when IsEndOfClients(facts, incident) => AdviseStart(facts, incident, ""),
             _ when IsEndOfSpareNodes(facts, incident, state) =>
                 AdviseStart(facts, incident, " A node that returns with its nodes.conf then runs as a replica."),
@@ -28,7 +33,18 @@ internal static class LastingFaultAdvice
     private static bool IsOfServerThatRuns(LogFacts facts, LikelyCause incident) =>
         incident.Kind is FaultKind.TlsMismatch or FaultKind.OpenFileLimit or FaultKind.KeyMismatch
             or FaultKind.Rejected or FaultKind.SendRefused or FaultKind.FaultyLink or FaultKind.PartialPartition
+            or FaultKind.BlockedTcp
         && incident.Affected.Any(facts.Servers.Contains) && facts.Servers.Except(incident.Affected).Any();
+
+    // The logs of machines that are gone cannot be added.
+    private static bool IsOfMissingMajority(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        var missing = state.Absent.Where(one => one.Kind is Absence.ListedAsFailed or Absence.Removed)
+            .Where(one => !facts.Log.Members[one.Member].HasFile).Select(one => one.Member)
+            .Intersect(facts.Servers).ToList();
+        return incident.Kind == FaultKind.Unknown && incident.Affected.Any(missing.Contains)
+            && 2 * missing.Count > facts.Servers.Count && facts.Servers.Count >= RaftServers.UsualMinimum;
+    }
 
     // The start of a server with old data can do harm, so a member counts only if it cannot be one.
     private static bool IsEndOfClients(LogFacts facts, LikelyCause incident) =>

@@ -19,7 +19,8 @@ internal static class RestartedVoters
 
         var from = incident.Period.From;
         if (facts.Log.Elections.FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired && found.At > from)
-            is not { } won || won.Author == server || !WasAwayBefore(facts, won, from))
+            is not { } won || won.Author == server || !WasAwayBefore(facts, won, from)
+            || facts.Restarts.Any(start => start.Author == server && start.At >= from - Together))
         {
             return incident;
         }

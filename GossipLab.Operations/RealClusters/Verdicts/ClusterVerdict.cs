@@ -402,7 +402,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             ? $"{doubted}. It announces {only.Zone} as its datacenter or zone, and they {zone}. If that is a mistake, "
                 + "they may reject it for that; otherwise it seems to be cut off."
             : $"{doubted}, so it seems to be the one that is cut off, that they reject, or that has not "
-                + "joined them: see its log. If all members lose packets, that can be chance.";
+                + "joined them: see its log. If they have restarted, they can be the ones that have not joined. If all "
+                + "members lose packets, that can be chance.";
     }
 
     // Beside members that are missed, the outage that one of them reports would read as its own.

@@ -29,6 +29,21 @@ public sealed class VoterStateTests
         "Copy the data folder of n2 before it returns.",
         Of("consul-restored-server-elects-a-stale-one").OngoingFirst[0].Steps[0]);
 
+    [Fact]
+    public void A_server_that_is_back_at_a_new_address_is_not_to_be_copied_before_its_return() => Assert.DoesNotContain(
+        Of("consul-moved-servers-report-an-ended-term").Incidents,
+        one => one.Advice.Contains("before it returns", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_repaired_block_of_connections_to_a_server_does_not_hide_the_cut_of_its_link() => Assert.Contains(
+        Of("consul-link-is-cut-after-a-repaired-firewall").Incidents,
+        one => one.Title.StartsWith("Connections between n1 and n2 timed out", StringComparison.Ordinal));
+
+    [Fact]
+    public void Most_servers_are_not_to_be_replaced_by_empty_ones_also_if_their_logs_are_gone() => Assert.Contains(
+        "Do not start empty ones in their place",
+        Of("consul-two-servers-vanish-with-their-logs").OngoingFirst[0].Advice);
+
     [Theory]
     [InlineData("consul-cut-link-outlasts-a-restart")]
     [InlineData("consul-cut-link-outlasts-the-pause-of-a-third-server")]
