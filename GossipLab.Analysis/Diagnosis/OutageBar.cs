@@ -86,7 +86,8 @@ public sealed record OutageBar(
 
             int[] witnesses = [.. outage.Accusers.Union(outage.Listers).Order()];
             var bar = new OutageBar(outage.Member, kind, outage.From, to, witnesses);
-            var parts = diagnosis.Log.IsFiltered && outage.IsOpen ? AsFiltered(bar, outage) : Divide(bar, absent);
+            var parts = diagnosis.Log.IsFiltered && outage.IsOpen ? AsFiltered(bar, outage)
+                : Divide(bar, absent, cause);
             if (parts is [{ Kind: OutageBarKind.Failed }] && !outage.IsOpen
                 && MinorityVerdicts.FindLaterWitness(diagnosis.Log, outage) is { } later)
             {
@@ -154,11 +155,11 @@ public sealed record OutageBar(
         return [bar with { To = verdict }, bar with { Kind = OutageBarKind.Unknown, From = verdict }];
     }
 
-    // A member can work on one side of a cut until it ends.
-    private static OutageBar[] Divide(OutageBar bar, AbsentMember? absent)
+    // A member can work on one side of a cut until it ends. One that stood still has worked on no side.
+    private static OutageBar[] Divide(OutageBar bar, AbsentMember? absent, LikelyCause? cause)
     {
         if (bar.Kind != OutageBarKind.Failed || absent is not { EarlyAccusers: [_, ..] early, Since.At: var since }
-            || since <= bar.From || since > bar.To)
+            || since <= bar.From || since > bar.To || cause?.Kind == FaultKind.FrozenProcess)
         {
             return [bar];
         }

@@ -87,7 +87,7 @@ internal static class PausedMachines
         var name = facts.NameOf(member);
         var duration = LogFacts.WholeSeconds(silence.To - outage.From);
         var rest = outage.IsOpen
-            ? " It runs again, but the others have yet to list it as alive, which can take a minute." : "";
+            ? " It runs again. No line shows yet that the others list it as alive, which can take a minute." : "";
         var cause = new LikelyCause(FaultKind.FrozenProcess, [member])
         {
             Title = $"{name} stood still for at least {duration}: its machine was paused, or its process frozen."

@@ -25,6 +25,7 @@ public sealed class PausedMachineTests
 
         Assert.Equal(2, diagnosis.Causes.Count(cause => cause.Kind == FaultKind.FrozenProcess));
         Assert.DoesNotContain("points to the network", diagnosis.State?.Headline);
+        Assert.DoesNotContain(OutageBar.Of(diagnosis), bar => bar.Kind == OutageBarKind.OneSided);
     }
 
     [Fact]
