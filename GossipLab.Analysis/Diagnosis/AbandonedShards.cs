@@ -23,8 +23,8 @@ internal static class AbandonedShards
             return null;
         }
 
-        var rest = $" Force no failover on {facts.NameOf(replica)}: it would replace its new primary.";
-        return Warn(facts, before, copy.At, "with the copy of another shard that it got", rest);
+        var rest = $" Do not force a failover on {facts.NameOf(replica)}: it would replace its new primary.";
+        return Warn(facts, before, copy.At, "when it copied another shard at", rest);
     }
 
     // Without an election or a restart, only a reset makes a replica a primary. A takeover can end the process.
@@ -39,7 +39,7 @@ internal static class AbandonedShards
             return null;
         }
 
-        return Warn(facts, attempt, sign.At, "with a reset, which shows", rest: "");
+        return Warn(facts, attempt, sign.At, "when it was reset, by", rest: "");
     }
 
     private static DataWarning? Warn(LogFacts facts, LogEvent attempt, TimeSpan drop, string how, string rest)
@@ -55,9 +55,9 @@ internal static class AbandonedShards
         }
 
         var name = facts.NameOf(primary);
-        return new DataWarning(drop, $"Data may be lost: while its primary {name} was down, {facts.NameOf(replica)} "
-            + $"dropped its keys {how} at {facts.TimeOf(drop)}. Unless a further replica has them, only the files of "
-            + $"{name} can. Copy the data files there, and check them.{rest}")
+        return new DataWarning(drop, $"Data may be lost: {facts.NameOf(replica)} dropped its keys {how} "
+            + $"{facts.TimeOf(drop)}, while its primary {name} refused connections. Unless a further replica has them, "
+            + $"they can be only on {name}. Copy the data files there, and check them.{rest}")
         {
             Extent = LossExtent.PerhapsAll,
             HasRescue = true,

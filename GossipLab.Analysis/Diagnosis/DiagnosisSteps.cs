@@ -50,13 +50,13 @@ internal static class DiagnosisSteps
         question ??= UnexplainedLines.Describe(facts);
         var summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
-        var cautions = StateRemarks.FindCautions(facts, causes, state);
+        var lagging = LaggingReplicas.Find(facts, causes, state);
+        var cautions = StateRemarks.FindCautions(facts, causes, state, lagging);
         var cautionTexts = cautions.ConvertAll(caution => caution.Text);
         var dataWarnings = facts.DataWarnings.ConvertAll(warning => warning.Text);
         var told = string.Join(' ', cautionTexts.Append(summary));
         var rest = FindRest(facts, [.. causes, .. unexplained], told, isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
-        var lagging = LaggingReplicas.Find(facts, causes, state);
         var dated = causes.ConvertAll(one => Date(facts, Reservations.Add(facts, one), state, lagging));
         var diagnosis = new ClusterDiagnosis
         {

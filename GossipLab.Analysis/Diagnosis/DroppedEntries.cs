@@ -95,7 +95,7 @@ internal static class DroppedEntries
         };
     }
 
-    // A server that has just started has not.
+    // A server that has just started has not applied the entries that it drops.
     private static bool MayHaveApplied(LogFacts facts, LogEvent drop) =>
         !facts.By(drop.Author, drop.At - ProblemPeriod.Pause, drop.At).Any(facts.Restarts.Contains);
 

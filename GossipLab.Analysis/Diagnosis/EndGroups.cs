@@ -19,7 +19,7 @@ internal static class EndGroups
         int[] refusing = [.. ends.Where(end => end.IsRefusing).Select(end => end.Member).Distinct().Order()];
         int[] others = [.. ends.Select(end => end.Member).Except(refusing).Order()];
         return refusing.Length == 0 || others.Length == 0 || !facts.Log.Program.ReportsProbes ? ""
-            : $" Only {facts.NamesOf(refusing)} refused connections, so {facts.NamesOf(others)} can also be paused.";
+            : $" Only {facts.NamesOf(refusing)} refused connections, so {facts.NamesOf(others)} may be paused instead.";
     }
 
     /// <summary>Returns the first end, and those that came together with it or in turn after it.</summary>

@@ -63,19 +63,21 @@ internal static class StateRemarks
     }
 
     /// <summary>Returns what the obvious repair would miss or destroy.</summary>
-    public static List<Caution> FindCautions(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+    public static List<Caution> FindCautions(
+        LogFacts facts, List<LikelyCause> causes, EndState state, List<LaggingReplicas> lagging) =>
     [
-        .. facts.Log.Program.HasReplicas ? FindCautionsOnShards(facts, causes, state)
+        .. facts.Log.Program.HasReplicas ? FindCautionsOnShards(facts, causes, state, lagging)
             : FindCautionsOnVoters(facts, causes, state),
 
         // Without another fault, the summary quotes them.
         .. Warnings(HasFault(causes, state) ? OwnFaults.Describe(facts, state, isLasting: true) : []),
     ];
 
-    private static List<Caution> FindCautionsOnShards(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+    private static List<Caution> FindCautionsOnShards(
+        LogFacts facts, List<LikelyCause> causes, EndState state, List<LaggingReplicas> lagging) =>
     [
         .. Rescues(IgnoredFiles.Describe(facts)),
-        .. Warnings(LaggingReplicas.Find(facts, causes, state).Select(shard => shard.Describe(facts))),
+        .. Warnings(lagging.Select(shard => shard.Describe(facts))),
         .. Rescues(NewerSnapshots.Describe(facts, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(AbsentReplicas.DescribeOrder(facts, causes, state)),

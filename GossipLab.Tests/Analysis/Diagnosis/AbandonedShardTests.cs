@@ -7,13 +7,15 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 public sealed class AbandonedShardTests
 {
     [Theory]
-    [InlineData("redis-replica-of-a-dead-primary-is-moved", "with the copy of another shard")]
-    [InlineData("redis-replica-of-a-dead-primary-is-reset", "with a reset")]
+    [InlineData("redis-replica-of-a-dead-primary-is-moved", "when it copied another shard at 10:39:13")]
+    [InlineData("redis-replica-of-a-dead-primary-is-reset", "when it was reset, by 10:37:40")]
     public void A_replica_that_leaves_its_dead_primary_has_dropped_the_keys(string recording, string how)
     {
         var diagnosis = Of(recording);
 
-        Assert.Contains($"its primary n1 was down, n5 dropped its keys {how}", Assert.Single(diagnosis.DataWarnings));
+        Assert.Contains(
+            $"n5 dropped its keys {how}, while its primary n1 refused connections.",
+            Assert.Single(diagnosis.DataWarnings));
         Assert.Contains(diagnosis.Rescues, text => text.StartsWith("n6 may have the only", StringComparison.Ordinal));
     }
 

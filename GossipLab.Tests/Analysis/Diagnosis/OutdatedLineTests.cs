@@ -47,7 +47,7 @@ public sealed class OutdatedLineTests
 
     [Fact]
     public void A_lasting_crash_is_listed_before_an_older_shutdown() => Assert.Equal(
-        "s1 and s2 stopped. Only s1 refused connections, so s2 can also be paused.",
+        "s1 and s2 stopped. Only s1 refused connections, so s2 may be paused instead.",
         Of(DeafServer).OngoingFirst[0].Title);
 
     [Fact]

@@ -35,7 +35,7 @@ public sealed class PausedMachineTests
     [Fact]
     public void The_refusals_of_a_killed_server_do_not_prove_the_end_of_a_paused_one() => Assert.Contains(
         Of("consul-one-server-is-paused-as-another-is-killed").Causes,
-        cause => cause.Title.EndsWith("so n1 can also be paused.", StringComparison.Ordinal));
+        cause => cause.Title.EndsWith("so n1 may be paused instead.", StringComparison.Ordinal));
 
     [Fact]
     public void A_member_that_misses_the_others_after_its_pause_is_cut_off()
