@@ -17,30 +17,22 @@ internal static class AbandonedShards
 
     private static DataWarning? DescribeMove(LogFacts facts, int replica)
     {
-        if (ShardChanges.FindMove(facts, replica) is not var (before, after)
-            || facts.Next(replica, LogEventKind.Synchronized, after.At) is not { } copy)
+        var won = facts.By(replica).LastOf(found => found.Kind == LogEventKind.Promoted);
+        var current = ShardChanges.FindMove(facts, replica);
+        var move = current ?? (won is { } promotion ? ShardChanges.FindMoveBefore(facts, promotion) : null);
+        if (move is not var (before, after) || facts.Next(replica, LogEventKind.Synchronized, after.At) is not { } copy)
         {
             return null;
         }
 
-        var rest = $" Do not force a failover on {facts.NameOf(replica)}: it would replace its new primary.";
+        var rest = current is null ? ""
+            : $" Do not force a failover on {facts.NameOf(replica)}: it would replace its new primary.";
         return Warn(facts, before, copy.At, "when it copied another shard at", rest);
     }
 
-    // Without an election or a restart, only a reset makes a replica a primary. A takeover can end the process.
-    private static DataWarning? DescribeReset(LogFacts facts, int replica)
-    {
-        var turn = facts.By(replica).LastOf(found =>
-            found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Started);
-        if (turn is not { Kind: LogEventKind.Following } attempt
-            || facts.By(replica, attempt.At + Moment / 4, facts.End)
-                .FirstOf(found => StaleReplicas.IsOfPrimary(facts, found)) is not { IsCrash: false } sign)
-        {
-            return null;
-        }
-
-        return Warn(facts, attempt, sign.At, "when it was reset, by", rest: "");
-    }
+    private static DataWarning? DescribeReset(LogFacts facts, int replica) =>
+        Resets.FindWithoutPrimary(facts, replica) is var (attempt, sign)
+            ? Warn(facts, attempt, sign.At, "when it was reset, by", rest: "") : null;
 
     private static DataWarning? Warn(LogFacts facts, LogEvent attempt, TimeSpan drop, string how, string rest)
     {

@@ -25,6 +25,26 @@ internal static class AbsentReplicas
             .All(start => start.At < replica.Since.At - StaleReplicas.MaxSpread)
         select DescribeOrder(facts.NameOf(replica.Member), facts.NameOf(primary.Member), primary.Kind)).Take(MaxTold);
 
+    /// <summary>Returns a warning for each one that may hang, and whose primary was flagged meanwhile.</summary>
+    /// <remarks>
+    /// The report waits in its connections. Valkey 9.1.0 took over on it in five of five runs, which cost 430 to
+    /// 500 of 1,505 keys; Redis 8.8.0 got no votes. A kill and a start lost none in four runs.
+    /// </remarks>
+    public static IEnumerable<string> DescribeOldReport(LogFacts facts, List<LikelyCause> causes, EndState state) => (
+        from replica in state.Absent
+        where replica.Kind is Absence.Down or Absence.ListedAsFailed && !HasStatedEnd(facts, replica.Member)
+
+        // After a loss in its shard, its memory can have the last copy.
+        where !facts.DataWarnings.Exists(loss => loss.At > replica.Since.At - StaleReplicas.MaxSpread)
+        let followed = StaleReplicas.FindPrimary(facts, replica.Member, facts.End)
+        from flag in followed is { } known ? FindLastFlag(facts, known, replica) : []
+        let primary = flag.Member
+        where !StaleReplicas.HasEnded(causes, primary) && !HasStatedEnd(facts, primary)
+        let start = facts.Next(primary, LogEventKind.Started, replica.Since.At - StaleReplicas.MaxSpread)
+        where start is null
+            || (LastCopies.HasGotKeys(facts, primary) && !StaleReplicas.HasEnded(causes, replica.Member))
+        select DescribeOldReport(facts.NameOf(replica.Member), facts.NameOf(primary), start is not null)).Take(MaxTold);
+
     /// <summary>Adds to an incident the step to copy its files, unless the primary has run on unchanged.</summary>
     /// <remarks>The start of two stopped replicas overwrote the last 209 keys of a shard.</remarks>
     public static LikelyCause WithRescue(LogFacts facts, LikelyCause incident, EndState state)
@@ -54,6 +74,27 @@ internal static class AbsentReplicas
             + $"there, and keep that file too. {repair}Bring {replica} back only when CLUSTER NODES on the other "
             + $"primaries no longer flags {primary} as failed.";
     }
+
+    private static string DescribeOldReport(string replica, string primary, bool hasRestarted)
+    {
+        var risk = $"If {replica} only hangs, it can take over as it wakes up, even after {primary} is back: the "
+            + $"report that {primary} had failed waits in its connections. {primary} then drops the writes that "
+            + $"{replica} lacks. So copy the data files of {primary}. Once it answers, run SAVE there, and keep that "
+            + "file too.";
+        return hasRestarted ? risk : $"{risk} If {primary} has its slots and has not restarted, do not wake "
+            + $"{replica}: kill it, and start it {LaggingReplicas.WhenToStart}.";
+    }
+
+    private static bool HasStatedEnd(LogFacts facts, int member) =>
+        OwnLines.FindFinalShutdown(facts, member) is not null || ReportedExits.IsDown(facts, member);
+
+    // The last flag on a primary since its replica is silent, unless the primary has been replaced since.
+    private static IEnumerable<LogOutage> FindLastFlag(LogFacts facts, int primary, AbsentMember replica) => facts
+        .OutagesOf(primary)
+        .Where(outage => outage.FirstFailure?.At > facts.Log.Members[replica.Member].Last)
+        .Where(outage => !facts.Within(outage.From, facts.End).Any(found => found.Kind == LogEventKind.Promoted
+            && (StaleReplicas.FindReplaced(facts, found) ?? primary) == primary))
+        .TakeLast(1);
 
     private static bool HasLostPrimary(LogFacts facts, EndState state, int replica) =>
         StaleReplicas.FindPrimary(facts, replica, facts.End) is { } primary

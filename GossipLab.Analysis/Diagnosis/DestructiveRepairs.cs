@@ -33,22 +33,18 @@ internal static class DestructiveRepairs
             .. warnings.Select(warning => warning.Text),
             .. ofFailovers,
         ];
-        if (rescues.Length > 0)
+        var isTold = rescues.Length > cautions.Count(caution => caution.IsOfOneRepair);
+        if (isTold || !facts.Log.Program.HasReplicas || FindCaution(facts, diagnosis) is not { } general)
         {
             var marked = diagnosis with { Cautions = [.. diagnosis.Cautions, .. ofFailovers], Rescues = rescues };
-            return WithRescue(marked, isWarned: warnings.Count > 0);
-        }
-
-        if (!facts.Log.Program.HasReplicas || FindCaution(facts, diagnosis) is not { } general)
-        {
-            return diagnosis;
+            return rescues.Length == 0 ? diagnosis : WithRescue(marked, isWarned: warnings.Count > 0);
         }
 
         var cautioned = diagnosis with
         {
             Cautions = [.. diagnosis.Cautions, general],
             Notes = [general, .. diagnosis.Notes],
-            Rescues = [general],
+            Rescues = [general, .. rescues],
         };
         if (general != GeneralCaution)
         {

@@ -29,7 +29,7 @@ internal static class EndedLogs
         var first = $"The log of {facts.NameOf(member)} ends at {facts.TimeOf(last)}: look whether its process runs.";
         return incident with { Advice = $"{first}\n{incident.Advice}" };
 
-        bool IsMissedAfter(TimeSpan time) => incident.Kind == FaultKind.Unknown && time < incident.From
+        bool IsMissedAfter(TimeSpan time) => incident.Kind == FaultKind.Unknown && time < incident.Period.From
             && IsListedByMost(facts, incident.Outages[^1]) && Onsets.HasCredibleWitness(facts, incident.Outages[^1]);
     }
 

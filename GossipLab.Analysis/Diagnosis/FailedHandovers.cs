@@ -64,7 +64,7 @@ internal static class FailedHandovers
         let extent = lag.Number is null ? "was behind, by writes or only by pings" : "had not confirmed some writes"
         let order = !HasNewerSnapshot(facts, lag) ? "" : " Its final snapshot is the newer copy, unless it had itself "
             + "lost keys before. So stop that replica, which can take over by itself, and start the primary. Start the "
-            + "replica when CLUSTER NODES on the other primaries no longer flags the primary as failed."
+            + $"replica {LaggingReplicas.WhenToStart}."
         select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica "
             + $"{extent}.{slots} Copy its files before you start it: after a failover it drops such writes.{order}")
         .Take(MaxTold);

@@ -67,6 +67,7 @@ internal sealed class IncidentSearch(LogFacts facts)
             .Where(outage => !causes.Exists(cause => Consistency.IsDuringEnd(outage, cause)))
             .Where(outage => !causes.Exists(cause => Consistency.IsDuringDowntime(outage, cause)))
             .Where(outage => !causes.Exists(cause => Consistency.IsOfSameSilence(facts, outage, cause)))
+            .Where(outage => !NewIdentities.IsLateFlag(facts, outage))
             .Where(outage => !StaleVerdicts.IsOfCutOffSide(facts, causes, outage)).ToList();
         var ofAccusers = LoneAccusers.Find(facts, rest);
         rest = [.. rest.Except(ofAccusers.SelectMany(incident => incident.Outages))];

@@ -8,8 +8,15 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Primary">Index of the primary; null if no line names it.</param>
 /// <param name="Replicas">Indexes of the replicas.</param>
 /// <param name="Running">Those of them whose process has not ended.</param>
-internal sealed record LaggingReplicas(int? Primary, int[] Replicas, int[] Running)
+/// <param name="SeemsEnded">
+/// Whether the primary is silent and refuses connections. It then runs only if a firewall rejects them.
+/// </param>
+internal sealed record LaggingReplicas(int? Primary, int[] Replicas, int[] Running, bool SeemsEnded)
 {
+    /// <summary>When such a replica may run again.</summary>
+    public const string WhenToStart =
+        "only when CLUSTER NODES on the other primaries no longer flags that primary as failed";
+
     private const int MaxTold = 3;
 
     /// <summary>Returns such replicas for the first few primaries.</summary>
@@ -19,12 +26,18 @@ internal sealed record LaggingReplicas(int? Primary, int[] Replicas, int[] Runni
             from replica in facts.Log.Program.HasReplicas ? facts.Authors : []
             let primary = StaleReplicas.FindPrimary(facts, replica, facts.End)
             where HasEnded(replica) || (state.Absent.All(one => one.Member != replica) && IsBehind(facts, replica))
-            where primary is { } known ? MayRunUnreplaced(facts, causes, state, known) : IsBlocked(causes, replica)
-            where !IsRefused(facts, replica) && !HasPrimaryRestarted(facts, replica, primary)
+            where primary is { } known ? MayRunUnreplaced(facts, state, known) : IsBlocked(causes, replica)
+            where !HasPrimaryRestarted(facts, replica, primary)
             orderby replica
             group replica by primary into shard
-            select new LaggingReplicas(shard.Key, [.. shard], [.. shard.Where(replica => !HasEnded(replica))]);
-        return [.. shards.Take(MaxTold)];
+            let running = shard.Where(replica => !HasEnded(replica))
+            select new LaggingReplicas(shard.Key, [.. shard], [.. running], SeemsEnded(shard.Key, shard));
+        return [.. shards.OrderBy(shard => shard.SeemsEnded).Take(MaxTold)];
+
+        bool SeemsEnded(int? primary, IEnumerable<int> replicas) =>
+            !state.Absent.Any(one => one.Member == primary && one.Kind == Absence.Unreached)
+            && ((primary is { } known && StaleReplicas.HasEnded(causes, known))
+                || replicas.All(replica => IsRefused(facts, replica)));
 
         bool HasEnded(int replica) => StaleReplicas.HasEnded(causes, replica)
             || state.Absent.Any(one => one.Member == replica && one.Kind == Absence.Left);
@@ -34,6 +47,7 @@ internal sealed record LaggingReplicas(int? Primary, int[] Replicas, int[] Runni
     public static LikelyCause WithOrder(LogFacts facts, LikelyCause incident, List<LaggingReplicas> shards)
     {
         var steps = shards
+            .Where(shard => !shard.SeemsEnded || incident.Kind == FaultKind.FailoverBlocked)
             .Where(shard => incident.Members.Any(member => member == shard.Primary || shard.Replicas.Contains(member)))
             .Select(shard => shard.Advise(facts));
         return DestructiveRepairs.IsOpen(incident)
@@ -49,12 +63,13 @@ internal sealed record LaggingReplicas(int? Primary, int[] Replicas, int[] Runni
         var replicas = facts.NamesOf(Replicas);
         var primary = Primary is { } known ? facts.NameOf(known) : "the missing primary";
         var first = Running.Length == 0 ? $"do not start {replicas} yet" : $"first stop {facts.NamesOf(Running)}";
-        return $"If {primary} only hangs or is cut off, {first}. Then bring that primary back, and start {replicas} "
-            + "only when CLUSTER NODES on the other primaries no longer flags it as failed.";
+        var fate = SeemsEnded ? "still runs behind a firewall" : "only hangs or is cut off";
+        return $"If {primary} {fate}, {first}. Then bring that primary back, and start {replicas} {WhenToStart}.";
     }
 
-    private static bool MayRunUnreplaced(LogFacts facts, List<LikelyCause> causes, EndState state, int primary) =>
-        !StaleReplicas.HasEnded(causes, primary) && state.Absent.Any(one => one.Member == primary
+    private static bool MayRunUnreplaced(LogFacts facts, EndState state, int primary) =>
+        !facts.ReportedEnds.Exists(end => end.IsFinal && end.Member == primary)
+        && state.Absent.Any(one => one.Member == primary
             && one.Kind is Absence.Down or Absence.Unreached or Absence.ListedAsFailed or Absence.Silent
                 or Absence.Suspected
             && !StaleReplicas.HasSuccessor(facts, one));

@@ -125,8 +125,9 @@ internal static class LastCopies
         {
             yield return $"No known line shows that {facts.NamesOf([.. refused[true]])} got keys after starting. Do "
                 + "not promote such a replica: the files of its primary may be the only copy of the shard, and would "
-                + "be replaced when that one returns. Copy them, and start the primary. If it only hangs, wake it "
-                + "instead: its memory can have more. Force a failover only if both are lost.";
+                + "be replaced when that one returns. Copy them, and start the primary. If it only hangs, stop the "
+                + "replica and wake the primary instead: its memory can have more. Force a failover only if both are "
+                + "lost.";
         }
     }
 

@@ -23,9 +23,14 @@ internal static class NewIdentities
         + "over, stop this node, and run CLUSTER FAILOVER FORCE on the replica with the most keys (INFO keyspace): "
         + "that brings back the slots, but not the keys that it lacks. Do the rest only after that.";
 
-    private const string AfterWipe = "No known replica of that primary has keys, so no failover helps. Look for "
-        + "the old volumes or a backup first. Without them, its slots have to be assigned again, and are empty: "
-        + "remove the old ids, and run \"redis-cli --cluster fix\" or CLUSTER ADDSLOTS.";
+    private const string WithoutKeys = "Look for the old volumes or a backup first. Without them, its slots have to "
+        + "be assigned again, and are empty: remove the old ids, and run \"redis-cli --cluster fix\" or CLUSTER "
+        + "ADDSLOTS.";
+
+    private const string AfterWipe = $"No known replica of that primary has keys, so no failover helps. {WithoutKeys}";
+
+    private const string AfterForeignCopy = "A replica of that primary has the keys of another shard, so do not "
+        + $"promote that one. If there is a further replica, check its keys. {WithoutKeys}";
 
     private const string AfterJoin = "If CLUSTER NODES lists slots for the old id, check INFO keyspace on its replica, "
         + "and run CLUSTER FAILOVER FORCE there if that has the keys. Otherwise look for the old volumes or a backup.";
@@ -50,6 +55,11 @@ internal static class NewIdentities
         && facts.About(outage.Member, outage.From, outage.To)
             .All(found => found.IsOfOldId || found.Kind is not (LogEventKind.Failed or LogEventKind.DeclaredFailed));
 
+    /// <summary>Returns whether the old id of a node that is outside was flagged only after its new start.</summary>
+    /// <remarks>Without a majority, nobody is flagged. The start is then the incident, and not the flag.</remarks>
+    public static bool IsLateFlag(LogFacts facts, LogOutage outage) => IsOfOldId(facts, outage) && FindStarts(facts)
+        .Any(start => start.Author == outage.Member && start.At < outage.From && IsFormerMember(facts, start));
+
     /// <summary>Returns the first line that shows a node in the cluster after such a start; null if none.</summary>
     public static LogEvent? FindJoinLine(LogFacts facts, LogEvent start) =>
         facts.By(start.Author, start.At, facts.End).SkipWhile(found => found != start).FirstOf(IsOfMember);
@@ -58,7 +68,7 @@ internal static class NewIdentities
     public static List<LikelyCause> FindIncidents(LogFacts facts, List<LikelyCause> incidents) =>
     [
         .. from start in FindStarts(facts)
-           where WasMember(facts, start) && FindJoin(facts, start) is null && Resets.FindAt(facts, start) is null
+           where IsFormerMember(facts, start)
            where OwnLines.FindFinalShutdown(facts, start.Author) is null
            where !incidents.Exists(one => one.Period.Until is null && one.Members.Contains(start.Author))
            select new LikelyCause(FaultKind.Unknown, [start.Author])
@@ -309,6 +319,8 @@ internal static class NewIdentities
             [] => Advice,
             var owners when owners.TrueForAll(start => WipedShards.IsWiped(facts, start.Author)) =>
                 $"{AfterWipe}\n{Advice}",
+            var owners when owners.TrueForAll(start => TakenAddress.HasForeignReplica(facts, start.Author)) =>
+                $"{AfterForeignCopy}\n{Advice}",
             var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy}\n{Advice}",
             var owners when owners.TrueForAll(start => FindWithKeys(facts).Contains(start.Author)) =>
                 $"{RescueWithKeys}\n{Advice}",
@@ -363,6 +375,9 @@ internal static class NewIdentities
             .OfType<LogEvent>().Where(start => WasMember(facts, start) || HasOlderCluster(facts, start));
 
     private static TimeSpan? FindJoin(LogFacts facts, LogEvent start) => FindJoinLine(facts, start)?.At;
+
+    private static bool IsFormerMember(LogFacts facts, LogEvent start) =>
+        WasMember(facts, start) && FindJoin(facts, start) is null && Resets.FindAt(facts, start) is null;
 
     private static bool WasMember(LogFacts facts, LogEvent start) => facts.Starts.FollowsSnapshot(start)
         || facts.By(start.Author).TakeWhile(found => found != start).Any(found =>

@@ -45,32 +45,43 @@ internal static class PausedMachines
         }
 
         // A new process, and one that has given up the others long before, are silent too. Both list them again.
-        var witnesses = outage.Accusers.Where(accuser => !IsMissedByOthers(facts, accuser, outage)).ToHashSet();
+        var witnesses = outage.Accusers.Where(accuser => !IsMissedByOthers(facts, accuser, outage, silence))
+            .ToHashSet();
         var hasOtherReason = facts.By(outage.Member, silence.From, silence.To + Settling).Any(found =>
             OwnLines.IsStartOrStop(found) || (!found.IsSecondPool && witnesses.Contains(found.Subject)
                 && found.Kind is LogEventKind.Joined or LogEventKind.Reconnecting && found.At >= silence.To));
         var hadLostWitness = facts.By(outage.Member, TimeSpan.MinValue, silence.From).LatestFirst()
             .Where(found => !found.IsSecondPool && witnesses.Contains(found.Subject))
             .DistinctBy(found => found.Subject)
-            .Any(found => found.IsFailure || found.IsReconnect || found.Kind == LogEventKind.Suspicion);
+            .Any(found => found.IsFailure || found.IsReconnect || IsLastingSuspicion(facts, found, outage));
 
         // A log with only warnings would lack the failed probes.
         var isDetailed = facts.By(outage.Member)
             .Any(found => found.Kind is LogEventKind.Joined or LogEventKind.Suspicion);
         var isPaused = witnesses.Count > 0 && isDetailed && !hasOtherReason && !hadLostWitness;
-        return isPaused && !WasCutOffBefore(facts, outage.Member, silence) ? silence : null;
+        return isPaused && !WasCutOffBefore(facts, outage, silence) ? silence : null;
     }
 
     // It had just missed a member that ran. The cut is then the incident, whatever followed behind it.
-    private static bool WasCutOffBefore(LogFacts facts, int member, LogSilence silence) => facts
-        .By(member, silence.From - Settling, silence.From)
-        .Any(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false }
+    private static bool WasCutOffBefore(LogFacts facts, LogOutage outage, LogSilence silence) => facts
+        .By(outage.Member, silence.From - Settling, silence.From)
+        .Any(found => !found.IsSecondPool && IsLastingSuspicion(facts, found, outage)
             && facts.By(found.Subject, found.At, found.At + Settling / 2).Any());
 
+    // A suspicion that was over before the outage began is of another fault, such as a restart.
+    private static bool IsLastingSuspicion(LogFacts facts, LogEvent found, LogOutage outage) =>
+        found.Kind == LogEventKind.Suspicion && !facts.IsOfLeave(found) && !facts.OutagesOf(found.Subject)
+            .Any(own => own.Contains(found.At) && own.ReturnedAt is not null && !own.IsOpen && own.End < outage.From);
+
     // Such an accuser can be the one that is cut off, or has a fault of its own.
-    private static bool IsMissedByOthers(LogFacts facts, int accuser, LogOutage outage) => facts.OutagesOf(accuser)
-        .Any(own => !own.First.IsSecondPool && own.Accusers.Any(other => other != outage.Member)
-            && own.From <= outage.From + MaxDetection && (own.IsOpen || own.End >= outage.From));
+    private static bool IsMissedByOthers(LogFacts facts, int accuser, LogOutage outage, LogSilence silence) => facts
+        .OutagesOf(accuser).Any(own => !own.First.IsSecondPool && own.Accusers.Any(other => other != outage.Member)
+            && own.From <= outage.From + MaxDetection && (own.IsOpen || own.End >= outage.From)
+            && !IsUnreported(own, silence));
+
+    // A member that runs reports the failures on the other side of a cut, whichever side is its own.
+    private static bool IsUnreported(LogOutage other, LogSilence silence) => other.From > silence.From
+        && other.FirstFailure?.At + Settling is { } spread && spread < silence.To && other.Contains(spread);
 
     // The probe that was under way fails in any case. Further ones fail only for members that are out of reach.
     private static bool WokeUpBehindCut(LogFacts facts, LogOutage outage, LogSilence silence)

@@ -1,6 +1,6 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Says where an incident of a program with probes can be shorter than it seems, or be several.</summary>
+/// <summary>Says where an incident can be shorter than it seems, be several, or have another cause.</summary>
 internal static class Reservations
 {
     private const string MayRemain = "That ended only because it took over: the cause can remain.";
@@ -11,8 +11,26 @@ internal static class Reservations
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns a cause with the reservations that its lines call for.</summary>
-    public static LikelyCause Add(LogFacts facts, LikelyCause cause) => !facts.Log.Program.ReportsProbes ? cause
-        : cause with { Against = [.. cause.Against, .. Of(facts, cause).Select(text => new LogEvidence(text, []))] };
+    public static LikelyCause Add(LogFacts facts, LikelyCause cause)
+    {
+        var texts = facts.Log.Program.ReportsProbes ? Of(facts, cause) : OfClosedConnections(facts, cause);
+        return cause with { Against = [.. cause.Against, .. texts.Select(text => new LogEvidence(text, []))] };
+    }
+
+    // A firewall had rejected the replica of a primary that then froze, and whose memory had the last writes.
+    private static IEnumerable<string> OfClosedConnections(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is { Kind: FaultKind.StoppedProcess, IsStated: true, Against: [], Affected: [_, ..] affected }
+            && affected.All(member => HasEndedUnreported(facts, member, cause.Period.From)))
+        {
+            yield return "Only closed or refused connections show that. After a firewall or a command has ended them, "
+                + "a process that hangs leaves the same lines: look whether it still exists.";
+        }
+    }
+
+    private static bool HasEndedUnreported(LogFacts facts, int member, TimeSpan end) =>
+        !ReportedExits.IsDown(facts, member) && facts.Log.Members[member].Last < end
+        && !facts.By(member).LastOrDefault().IsCrash;
 
     /// <summary>Returns a conflict of node ids as "last seen" if only the failure of a member has ended it.</summary>
     public static LikelyCause WithKeptId(LogFacts facts, LikelyCause cause)

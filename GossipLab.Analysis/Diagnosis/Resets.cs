@@ -130,6 +130,24 @@ internal static class Resets
             && !facts.By(found.Author, found.At - 2 * Moment, found.At + 2 * Moment)
                 .Any(other => other.Kind is LogEventKind.Promoted or LogEventKind.Following));
 
+    /// <summary>
+    /// Returns the last attempt of a replica to connect, and the first line that it then wrote as a primary; or null.
+    /// </summary>
+    /// <remarks>A replica that refuses commands already writes no line of a reset. A takeover can end it.</remarks>
+    public static (LogEvent Attempt, LogEvent Sign)? FindWithoutPrimary(LogFacts facts, int replica)
+    {
+        var turn = facts.By(replica).LastOf(found =>
+            found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Started);
+        if (turn is not { Kind: LogEventKind.Following } attempt)
+        {
+            return null;
+        }
+
+        var sign = facts.By(replica, attempt.At + Moment / 2, facts.End)
+            .FirstOf(found => StaleReplicas.IsOfPrimary(facts, found));
+        return sign is { IsCrash: false } line ? (attempt, line) : null;
+    }
+
     /// <summary>Returns the reset that the author of a line reports at that moment; null if there is none.</summary>
     public static LogEvent? FindAt(LogFacts facts, LogEvent line) => facts
         .By(line.Author, line.At - Moment, line.At + Moment).FirstOf(found => found.Kind == LogEventKind.Reset);

@@ -9,8 +9,8 @@ internal static class ShardChanges
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns the first attempt of a winner to reach such a new primary; null if there is none.</summary>
-    public static LogEvent? FindUnfinished(LogFacts facts, LogEvent won) => FindUnfinished(
-        facts, facts.By(won.Author, TimeSpan.MinValue, won.At).LatestFirst().SkipWhile(found => found != won).Skip(1));
+    public static LogEvent? FindUnfinished(LogFacts facts, LogEvent won) =>
+        FindUnfinished(facts, EventsBefore(facts, won));
 
     /// <summary>Returns that attempt of a replica which has no copy of its new primary at a time; or null.</summary>
     public static LogEvent? FindUnfinished(LogFacts facts, int replica, TimeSpan at) =>
@@ -77,9 +77,19 @@ internal static class ShardChanges
     }
 
     /// <summary>Returns the attempts of a replica before and after its last move; null if it has none.</summary>
-    public static (LogEvent Before, LogEvent After)? FindMove(LogFacts facts, int replica)
+    public static (LogEvent Before, LogEvent After)? FindMove(LogFacts facts, int replica) =>
+        FindMove(facts, facts.By(replica).LatestFirst());
+
+    /// <summary>As <see cref="FindMove(LogFacts, int)"/>, for the time before a replica took over.</summary>
+    public static (LogEvent Before, LogEvent After)? FindMoveBefore(LogFacts facts, LogEvent won) =>
+        FindMove(facts, EventsBefore(facts, won));
+
+    private static IEnumerable<LogEvent> EventsBefore(LogFacts facts, LogEvent won) =>
+        facts.By(won.Author, TimeSpan.MinValue, won.At).LatestFirst().SkipWhile(found => found != won).Skip(1);
+
+    private static (LogEvent Before, LogEvent After)? FindMove(LogFacts facts, IEnumerable<LogEvent> latestFirst)
     {
-        var attempts = facts.By(replica).LatestFirst()
+        var attempts = latestFirst
             .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Promoted))
             .Where(IsAttempt).ToList();
         var since = attempts.TakeWhile(found => found.Address == attempts[0].Address).Count();

@@ -77,10 +77,12 @@ internal static class StateRemarks
         LogFacts facts, List<LikelyCause> causes, EndState state, List<LaggingReplicas> lagging) =>
     [
         .. Rescues(IgnoredFiles.Describe(facts)),
-        .. Warnings(lagging.Select(shard => shard.Describe(facts))),
+        .. Warnings(lagging.Where(shard => !shard.SeemsEnded).Select(shard => shard.Describe(facts))),
         .. Rescues(NewerSnapshots.Describe(facts, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(AbsentReplicas.DescribeOrder(facts, causes, state)),
+        .. AbsentReplicas.DescribeOldReport(facts, causes, state)
+            .Select(text => new Caution(text, HasRescue: true) { IsOfOneRepair = true }),
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
         .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts, state))),
         .. Warnings(DeniedVotes.DescribeDenial(facts)),

@@ -62,6 +62,10 @@ internal sealed record TakenAddress(LogEvent Change, int? Primary)
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) =>
         facts.TakenAddresses.Select(one => one.Warn(facts)).OfType<DataWarning>();
 
+    /// <summary>Returns whether the replica of a primary has the keys of another shard in place of its own.</summary>
+    public static bool HasForeignReplica(LogFacts facts, int primary) =>
+        facts.TakenAddresses.Exists(one => one.Primary == primary && one.Warn(facts) is not null);
+
     /// <summary>Drops the incidents that only follow from such a start: their advice would mislead.</summary>
     public static List<LikelyCause> WithoutResults(LogFacts facts, List<LikelyCause> causes)
     {

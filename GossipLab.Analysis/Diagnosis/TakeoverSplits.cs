@@ -77,7 +77,7 @@ internal static class TakeoverSplits
         .. from won in FindTakeovers(facts, facts.Log.Events)
            where facts.AllOutages.Count(outage => outage.IsOpen && outage.Member != won.Author
                && outage.From >= won.At - Moment && outage.From <= won.At + MaxDetection
-               && MayServe(facts, outage.Member)) >= MinOtherSide
+               && MayServe(facts, outage.Member) && !NewIdentities.IsOfOldId(facts, outage)) >= MinOtherSide
            where !WasRefused(facts, won) && !HasYielded(facts, won)
            select won,
     ];

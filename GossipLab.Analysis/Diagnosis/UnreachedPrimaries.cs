@@ -16,6 +16,7 @@ internal static class UnreachedPrimaries
         facts.Log.Program.ReportsProbes ? [] :
         [
             .. from start in facts.Restarts.TakeLast(MaxStarts)
+               where !NewIdentities.IsOutside(facts, start)
                from replica in facts.Authors
                let attempts = FindAttempts(facts, start, replica)
                where attempts is [.., var last] && last.At - start.At >= MinDuration

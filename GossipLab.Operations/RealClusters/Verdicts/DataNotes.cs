@@ -26,7 +26,8 @@ internal static class DataNotes
         { AreAllSlotsServed: true } => "A failed node drops its own keys when it returns as a "
             + "replica, also if its primary has fewer or none. If they matter, first copy its files, block its way to "
             + "that primary, and run SAVE on the failed node as soon as it answers. Save the primary too: it drops its "
-            + "keys if the failed node was forced to take over behind a cut.",
+            + "keys if the failed node was forced to take over behind a cut, or takes over as it wakes up. A replica "
+            + "can do that if its primary was flagged while it hung.",
         _ => null,
     };
 

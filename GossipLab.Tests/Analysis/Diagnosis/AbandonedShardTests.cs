@@ -6,6 +6,11 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 /// <summary>Redis 8.8.0 and Valkey 9.1.0: a repair by hand can cost the last copy of a shard.</summary>
 public sealed class AbandonedShardTests
 {
+    [Fact]
+    public void The_keys_stay_missing_if_that_replica_takes_over_in_its_new_shard() => Assert.Contains(
+        "n5 dropped its keys when it copied another shard at 10:39:13",
+        Assert.Single(Of("redis-moved-replica-takes-over").DataWarnings));
+
     [Theory]
     [InlineData("redis-replica-of-a-dead-primary-is-moved", "when it copied another shard at 10:39:13")]
     [InlineData("redis-replica-of-a-dead-primary-is-reset", "when it was reset, by 10:37:40")]

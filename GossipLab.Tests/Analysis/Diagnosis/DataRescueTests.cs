@@ -18,9 +18,10 @@ public sealed class DataRescueTests
     }
 
     [Fact]
-    public void A_replica_that_may_hang_gets_a_warning_also_without_full_coverage() => Assert.StartsWith(
-        "If n5 only hangs, its memory may have the only copy",
-        Assert.Single(Of("valkey-shard-hangs-without-full-coverage").Cautions));
+    public void A_replica_that_may_hang_gets_a_warning_also_without_full_coverage() => Assert.Collection(
+        Of("valkey-shard-hangs-without-full-coverage").Cautions,
+        text => Assert.StartsWith("If n5 only hangs, its memory may have the only copy", text),
+        text => Assert.StartsWith("If n5 only hangs, it can take over as it wakes up", text));
 
     [Fact]
     public void A_forced_failover_leaves_the_last_writes_on_the_old_primary() => Assert.EndsWith(

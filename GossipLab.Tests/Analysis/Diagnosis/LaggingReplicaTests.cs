@@ -32,6 +32,25 @@ public sealed class LaggingReplicaTests
     public void Empty_replicas_and_those_that_have_ended_wait_for_their_primary_too(string recording, string words) =>
         Assert.Contains(Of(recording).Cautions, text => text.Contains(words, StringComparison.Ordinal));
 
+    // Woken in that state, the replica replaced its healthy primary, and 1,046 of 1,505 keys were left.
+    [Theory]
+    [InlineData("valkey-replica-and-then-its-primary-freeze")]
+    [InlineData("valkey-primary-is-back-beside-its-frozen-replica")]
+    public void A_replica_that_hung_while_its_primary_was_flagged_is_restarted_and_not_woken(string recording) =>
+        Assert.Contains(Of(recording).Rescues, text => text.Contains("do not wake n5: kill it"));
+
+    [Fact]
+    public void Refused_connections_do_not_rule_out_a_hang_behind_a_firewall() => Assert.Contains(
+        Of("valkey-frozen-primary-rejects-its-empty-replica").Causes
+            .Single(cause => cause.Title == "n1 stopped.").Against,
+        doubt => doubt.Text.EndsWith("look whether it still exists.", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_warning_of_a_frozen_replica_does_not_replace_that_of_missing_logs() => Assert.Collection(
+        OfOnly("valkey-primary-is-back-beside-its-frozen-replica", "n2", "n4", "n5").Rescues,
+        text => Assert.StartsWith("These logs do not tell which node has the latest keys.", text),
+        text => Assert.StartsWith("If n5 only hangs, it can take over as it wakes up", text));
+
     [Fact]
     public void No_failover_is_advised_once_that_order_has_brought_the_primary_back() => Assert.Equal(
         IncidentStatus.Over,
@@ -43,6 +62,15 @@ public sealed class LaggingReplicaTests
     public void A_cut_off_primary_is_saved_if_its_replica_is_away_too() => Assert.StartsWith(
         "Before you repair the network, copy the data files of n3.",
         Assert.Single(Of("redis-primary-and-replica-are-cut-off-in-turn").Rescues));
+
+    // The plain repair left 72,708 and 47,806 of 100,000 keys.
+    [Theory]
+    [InlineData("valkey-firewall-rejects-a-primary-beside-an-empty-replica", "If n1 only hangs or is cut off")]
+    [InlineData("valkey-frozen-primary-rejects-its-empty-replica", "If n1 still runs behind a firewall")]
+    public void The_replica_is_also_stopped_if_a_firewall_rejects_its_connections(string recording, string condition) =>
+        Assert.StartsWith(
+            $"{condition}, first stop n5.",
+            Of(recording).Causes.Single(cause => cause.Kind == FaultKind.FailoverBlocked).Steps[1]);
 
     [Fact]
     public void A_primary_that_refuses_connections_is_not_taken_to_hang() => Assert.DoesNotContain(

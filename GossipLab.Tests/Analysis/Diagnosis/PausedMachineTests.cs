@@ -18,6 +18,39 @@ public sealed class PausedMachineTests
         Assert.DoesNotContain(causes, cause => cause.Kind == FaultKind.Partition);
     }
 
+    // Before its pause, each had missed a member that was restarting, or paused itself.
+    [Theory]
+    [InlineData("consul-leader-is-paused-during-a-rolling-restart", "n1 stood still for at least 55 seconds")]
+    [InlineData("consul-servers-are-paused-in-turn", "n2 stood still for at least 46 seconds")]
+    public void A_suspicion_that_was_over_before_a_pause_is_no_sign_of_a_cut(string recording, string title)
+    {
+        var causes = Of(recording).Causes;
+
+        Assert.Contains(causes, cause => cause.Title.StartsWith(title, StringComparison.Ordinal));
+        Assert.DoesNotContain(causes, cause => cause.Kind == FaultKind.Partition);
+    }
+
+    [Fact]
+    public void A_member_that_reports_neither_side_of_a_partition_stood_still() => Assert.StartsWith(
+        "n2 stood still for at least 62 seconds",
+        Of("consul-paused-server-wakes-up-beside-a-cut").Causes
+            .Single(cause => cause.Kind == FaultKind.FrozenProcess).Title);
+
+    // The others listed n1 and n6 as alive for 6 s, because the list of n2 still had them.
+    [Fact]
+    public void The_old_list_of_a_member_that_wakes_up_does_not_end_a_partition()
+    {
+        var diagnosis = Of("consul-paused-server-wakes-up-beside-a-cut");
+
+        Assert.Contains("n1 and n6 are not reached (noticed at 13:39:39)", diagnosis.State?.Headline);
+        Assert.DoesNotContain(diagnosis.Causes, cause => cause.Title.Contains("may be repaired"));
+    }
+
+    [Fact]
+    public void A_member_whose_log_ends_beside_a_cut_is_to_be_looked_at() => Assert.StartsWith(
+        "The log of n1 ends at 13:49:50: look whether its process runs.",
+        Assert.Single(Of("consul-server-is-paused-just-after-a-cut").Others).Advice);
+
     [Fact]
     public void Two_machines_that_are_paused_together_are_no_partition()
     {

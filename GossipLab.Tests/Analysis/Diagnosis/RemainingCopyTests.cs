@@ -125,7 +125,7 @@ public sealed class RemainingCopyTests
     {
         var diagnosis = Of("redis-frozen-primary-has-the-only-copy");
 
-        Assert.Contains(diagnosis.Cautions, text => text.Contains("If it only hangs, wake it instead"));
+        Assert.Contains(diagnosis.Cautions, text => text.Contains("stop the replica and wake the primary instead"));
         Assert.Contains(diagnosis.Causes, one => one.Advice.Contains("a kill loses the keys that it has only in"));
     }
 

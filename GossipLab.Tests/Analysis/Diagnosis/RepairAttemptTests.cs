@@ -44,9 +44,10 @@ public sealed class RepairAttemptTests
     }
 
     [Fact]
-    public void The_answer_warns_of_waking_a_replica_that_froze_before_its_primary_failed() => Assert.StartsWith(
-        "n5, a replica of n1, may lack its last writes",
-        Assert.Single(Of("redis-replica-freezes-before-its-primary-ends").Cautions));
+    public void The_answer_warns_of_waking_a_replica_that_froze_before_its_primary_failed() => Assert.Collection(
+        Of("redis-replica-freezes-before-its-primary-ends").Cautions,
+        text => Assert.StartsWith("n5, a replica of n1, may lack its last writes", text),
+        text => Assert.StartsWith("If n5 only hangs, it can take over as it wakes up", text));
 
     [Fact]
     public void The_answer_warns_of_restarting_a_frozen_primary_whose_replica_has_not_taken_over() => Assert.StartsWith(
