@@ -43,7 +43,11 @@ internal static class AbsentReplicas
         let start = facts.Next(primary, LogEventKind.Started, replica.Since.At - StaleReplicas.MaxSpread)
         where start is null
             || (LastCopies.HasGotKeys(facts, primary) && !StaleReplicas.HasEnded(causes, replica.Member))
-        select DescribeOldReport(facts.NameOf(replica.Member), facts.NameOf(primary), start is not null)).Take(MaxTold);
+
+        // Beside a primary that has ended, that kill cost all keys of the shard.
+        let hasRunOn = start is null && state.Absent.Where(one => one.Member == primary)
+            .All(one => one.Kind is Absence.Unreached or Absence.StillFlagged)
+        select DescribeOldReport(facts.NameOf(replica.Member), facts.NameOf(primary), hasRunOn)).Take(MaxTold);
 
     /// <summary>Adds to an incident the step to copy its files, unless the primary has run on unchanged.</summary>
     /// <remarks>The start of two stopped replicas overwrote the last 209 keys of a shard.</remarks>
@@ -75,14 +79,18 @@ internal static class AbsentReplicas
             + $"primaries no longer flags {primary} as failed.";
     }
 
-    private static string DescribeOldReport(string replica, string primary, bool hasRestarted)
+    private static string DescribeOldReport(string replica, string primary, bool hasRunOn)
     {
         var risk = $"If {replica} only hangs, it can take over as it wakes up, even after {primary} is back: the "
             + $"report that {primary} had failed waits in its connections. {primary} then drops the writes that "
             + $"{replica} lacks. So copy the data files of {primary}. Once it answers, run SAVE there, and keep that "
             + "file too.";
-        return hasRestarted ? risk : $"{risk} If {primary} has its slots and has not restarted, do not wake "
-            + $"{replica}: kill it, and start it {LaggingReplicas.WhenToStart}.";
+        var order = hasRunOn
+            ? $"Only if that has worked, and INFO keyspace on {primary} shows all keys, restart {replica} instead of "
+                + $"waking it: kill it, and start it {LaggingReplicas.WhenToStart}."
+            : $"Do not kill {replica}, whose memory can have the only copy. If {primary} is back with all keys, run "
+                + $"this diagnosis again before you wake {replica}.";
+        return $"{risk} {order}";
     }
 
     private static bool HasStatedEnd(LogFacts facts, int member) =>

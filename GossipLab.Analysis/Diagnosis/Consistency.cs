@@ -77,8 +77,8 @@ internal static class Consistency
         var refusals = refusing.ConvertAll(member => facts.By(member).Last(MajorityLosses.IsRefusal));
         var mayLackSlots = refusals.Exists(refusal => refusal.Kind == LogEventKind.Unavailable
             || facts.Next(refusal.Author, LogEventKind.Synchronized, refusal.At) is not null);
-        var needed = mayLackSlots ? 1 : MinMissingOfMajority;
-        if (state.Absent.Count >= needed)
+        if (mayLackSlots ? state.Absent.Count > 0
+            : StaleReplicas.CountMissingPrimaries(facts, state) >= MinMissingOfMajority)
         {
             return null;
         }

@@ -21,7 +21,7 @@ internal static class DividedViews
 
         // Those that have ended before the member failed anew are no witnesses of that.
         var present = outages.Where(outage => outages.Count == 1 || outage.FindEndOfWitnesses(facts.Log) is null);
-        int[] listers = [.. present.SelectMany(outage => outage.Listers).Distinct().Order()];
+        int[] listers = [.. present.SelectMany(outage => HoldersOf(facts, outage)).Distinct().Order()];
         var isShared = 2 * listers.Length > facts.Sizes.At(first.From)
             || !facts.Authors.Except(listers).Except([first.Member]).Any();
         var isOfOneSide = outages.Any(outage => RanOn(facts, outage) || AccusedMeanwhile(facts, outage).Any()
@@ -47,6 +47,15 @@ internal static class DividedViews
         HasOutnumberedListers = HasOutnumberedListers(facts, absent),
         EarlyAccusers = FindEarlyAccusers(facts, absent),
     };
+
+    // After the repair of one of two cuts, only those behind the other still have their verdict.
+    private static IEnumerable<int> HoldersOf(LogFacts facts, LogOutage outage)
+    {
+        var convinced = facts.About(outage.Member, outage.From, facts.End).LatestFirst()
+            .Where(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Joined))
+            .DistinctBy(found => found.Author).Where(found => !found.IsFailure).Select(found => found.Author);
+        return outage.IsOpen && outage.Listers.Except(convinced).ToList() is [_, ..] holders ? holders : outage.Listers;
+    }
 
     // A verdict reaches every member on the side of its author. So one that ran without it was on another side.
     private static int[] FindEarlyAccusers(LogFacts facts, AbsentMember absent)

@@ -202,7 +202,8 @@ internal static class EmptyServers
 
         // The other servers can have been a majority without that vote.
         var drop = DescribeDrop(facts, start, election);
-        var isVoteNeeded = away.Length > 0 && 2 * (facts.Servers.Count - away.Length - 1) <= facts.Servers.Count;
+        var isVoteNeeded = away.Length > 0 && 2 * (facts.Servers.Count - away.Length - 1) <= facts.Servers.Count
+            && !KnowsOfRemoval(facts, election.Author, start);
         if (!isVoteNeeded || (drop is not null && !hasRescue))
         {
             return drop;
@@ -225,6 +226,17 @@ internal static class EmptyServers
             var since = member.HasLog ? member.FindSilenceStart(election.At + StartDuration) : outage?.From;
             return outage is not null && since < start.At;
         }
+    }
+
+    // A candidate that has followed the leader which removed a server does not ask that one for its vote.
+    private static bool KnowsOfRemoval(LogFacts facts, int candidate, LogEvent start)
+    {
+        var last = facts.About(start.Author, TimeSpan.MinValue, start.At - Moment)
+            .LastOf(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false });
+        return last is { Kind: LogEventKind.Left, At: var at }
+            && EventIndex.Within(facts.Log.Side.Of(LogEventKind.VoterRemoved), at - StartDuration, at + Moment).Any()
+            && facts.Log.Members[candidate].First < at
+            && !facts.OutagesOf(candidate).Any(outage => outage.IsFailed && outage.Contains(at));
     }
 
     // One entry can be a transaction with many keys.

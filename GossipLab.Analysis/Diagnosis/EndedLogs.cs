@@ -88,8 +88,8 @@ internal static class EndedLogs
             return true;
         }
 
-        var witnesses = facts.Authors
-            .Count(other => other != outage.Member && facts.Log.Members[other].Last >= outage.From - MaxQuiet);
+        var witnesses = facts.Authors.Count(other => other != outage.Member
+            && facts.Log.Members[other].Last >= outage.From - MaxQuiet && !WasAway(facts, other, outage));
 
         // A verdict reaches every member of its side, so further empty logs speak against it.
         if (facts.Log.Program.ReportsProbes && !facts.Log.Members[outage.Member].HasLog)
@@ -132,6 +132,20 @@ internal static class EndedLogs
     private static bool IsOfEarlierSide(LogFacts facts, LogOutage outage, LogOutage ofLister) =>
         facts.Log.Program.ReportsProbes && 2 * outage.Listers.Count < facts.Authors.Count
         && outage.From - ofLister.From > Together && !outage.Listers.Overlaps(ofLister.Listers);
+
+    // A member that was missed itself, and wrote nothing until after the verdict, could not have agreed.
+    private static bool WasAway(LogFacts facts, int member, LogOutage outage)
+    {
+        var earlier = facts.OutagesOf(member).Where(own => own.IsFailed && own.From < outage.From - Together);
+        if (!facts.Log.Program.ReportsProbes)
+        {
+            return earlier.Any(own => own.IsOpen && own.Listers.Overlaps(outage.Listers))
+                && MajorityLosses.WasUnavailable(facts.By(member), outage.From);
+        }
+
+        return facts.Log.Members[member].FindSilenceBefore(outage.From) is { } silence
+            && silence.To > outage.FirstFailure?.At && earlier.Any(own => own.From > silence.From - Ending);
+    }
 
     // A member that misses one whom nobody else misses has a fault of its own, which is no end.
     private static bool IsOfOwnFault(LogFacts facts, LogEvent found, TimeSpan missedAt) => found.Kind switch

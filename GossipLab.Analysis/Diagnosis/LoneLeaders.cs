@@ -77,7 +77,8 @@ internal static class LoneLeaders
         where !IsSplit(causes, alone.Author)
         select $"{DescribeElection(facts, alone)} If {facts.NamesOf(FindOthers(facts, alone))} run or return with "
             + $"their old data, they may elect a second leader. {Check} Copy all data folders before you start them "
-            + "or repair a cut: one side can then replace the writes of the other.";
+            + "or repair a cut: one side can then replace the writes of the other. If there are two leaders, stop the "
+            + "side that you give up before that, and start it with empty data folders.";
 
     /// <summary>Warns of such an election in logs that show missing members, but not which were servers.</summary>
     public static IEnumerable<string> DescribeWithoutOthers(LogFacts facts, EndState state) =>

@@ -41,15 +41,28 @@ internal static class MovedMembers
         facts.By(author).LastOf(found => found.Subject == member && IsListing(found)) is not { } last
         || IsOfOldAddress(facts, last);
 
-    /// <summary>Adds to a conflict that lasts that the refused process has given up, or may have ended.</summary>
-    public static LikelyCause WithFate(LogFacts facts, LikelyCause cause)
-    {
-        if (cause is not { Kind: FaultKind.NameConflict, Members: [var member], Period.Until: null }
-            || !facts.MemberMoves.TryGetValue(member, out var move))
-        {
-            return cause;
-        }
+    /// <summary>Adds to a conflict that lasts what may have become of the old process and of the new one.</summary>
+    public static LikelyCause WithFate(LogFacts facts, LikelyCause cause) =>
+        cause is { Kind: FaultKind.NameConflict, Members: [var member], Period.Until: null }
+        && facts.MemberMoves.TryGetValue(member, out var move)
+            ? WithOldProcess(facts, WithNewProcess(facts, cause, move), move) : cause;
 
+    // With Consul 1.7.3, a server whose machine had been paused took its place back from its replacement.
+    private static LikelyCause WithOldProcess(LogFacts facts, LikelyCause cause, MemberMove move)
+    {
+        var outage = facts.OutagesOf(move.Member)
+            .LastOrDefault(one => !one.First.IsSecondPool && one.From < move.Start.At);
+        var isEndShown = outage is not { IsRefusing: false }
+            || facts.By(move.Member, TimeSpan.MinValue, outage.To).LastOf(OwnLines.IsStartOrStop)?.Kind
+                == LogEventKind.Stopped;
+        var step = $"Make sure that the process at {move.OldHost} has ended: no known line shows that. If it only "
+            + "hangs or its machine is paused, it takes its name back when it wakes up.";
+        return isEndShown ? cause : cause with { Advice = AdviceSteps.Join(cause.Advice, step) };
+    }
+
+    private static LikelyCause WithNewProcess(LogFacts facts, LikelyCause cause, MemberMove move)
+    {
+        var member = move.Member;
         var name = facts.NameOf(member);
         if (facts.Log.Side.Of(LogEventKind.NameLost).FirstOf(one => one.Author == member && one.At >= move.Start.At)
             is { } loss)

@@ -20,7 +20,7 @@ internal static class PausedMachines
     {
         var accused = facts.Accused();
         return facts.Outages
-            .Where(outage => accused.Contains(outage.Member) && !FrozenProcesses.IsFrozen(facts, outage))
+            .Where(outage => accused.Contains(outage.Member))
             .Select(outage => FindSilence(facts, outage) is { } silence && !WokeUpBehindCut(facts, outage, silence)
                 ? Explain(facts, outage, silence) : null)
             .FirstOrDefault(found => found is not null);
@@ -48,8 +48,7 @@ internal static class PausedMachines
         var witnesses = outage.Accusers.Where(accuser => !IsMissedByOthers(facts, accuser, outage, silence))
             .ToHashSet();
         var hasOtherReason = facts.By(outage.Member, silence.From, silence.To + Settling).Any(found =>
-            OwnLines.IsStartOrStop(found) || (!found.IsSecondPool && witnesses.Contains(found.Subject)
-                && found.Kind is LogEventKind.Joined or LogEventKind.Reconnecting && found.At >= silence.To));
+            OwnLines.IsStartOrStop(found) || (witnesses.Contains(found.Subject) && ListsAgain(facts, found, silence)));
         var hadLostWitness = facts.By(outage.Member, TimeSpan.MinValue, silence.From).LatestFirst()
             .Where(found => !found.IsSecondPool && witnesses.Contains(found.Subject))
             .DistinctBy(found => found.Subject)
@@ -61,6 +60,12 @@ internal static class PausedMachines
         var isPaused = witnesses.Count > 0 && isDetailed && !hasOtherReason && !hadLostWitness;
         return isPaused && !WasCutOffBefore(facts, outage, silence) ? silence : null;
     }
+
+    // A timer that has run out during the pause can give up a healthy member, which is then listed again too.
+    private static bool ListsAgain(LogFacts facts, LogEvent found, LogSilence silence) => found.At >= silence.To
+        && found is { Kind: LogEventKind.Joined or LogEventKind.Reconnecting, IsSecondPool: false }
+        && !facts.By(found.Author, silence.To, found.At)
+            .Any(verdict => verdict is { IsFailure: true, IsSecondPool: false } && verdict.Subject == found.Subject);
 
     // It had just missed a member that ran. The cut is then the incident, whatever followed behind it.
     private static bool WasCutOffBefore(LogFacts facts, LogOutage outage, LogSilence silence) => facts
@@ -77,7 +82,12 @@ internal static class PausedMachines
     private static bool IsMissedByOthers(LogFacts facts, int accuser, LogOutage outage, LogSilence silence) => facts
         .OutagesOf(accuser).Any(own => !own.First.IsSecondPool && own.Accusers.Any(other => other != outage.Member)
             && own.From <= outage.From + MaxDetection && (own.IsOpen || own.End >= outage.From)
-            && !IsUnreported(own, silence));
+            && !IsUnreported(own, silence) && !IsOfCommonSide(facts, own, outage));
+
+    // The other side of an earlier cut misses both, so they were together until this outage.
+    private static bool IsOfCommonSide(LogFacts facts, LogOutage ofAccuser, LogOutage outage) => outage.IsWithinSide
+        && !ofAccuser.Accusers.Overlaps(outage.Accusers) && facts.OutagesOf(outage.Member).Any(earlier =>
+            earlier.Next == outage && earlier.Listers.Union(earlier.Accusers).Intersect(ofAccuser.Accusers).Any());
 
     // A member that runs reports the failures on the other side of a cut, whichever side is its own.
     private static bool IsUnreported(LogOutage other, LogSilence silence) => other.From > silence.From

@@ -34,7 +34,9 @@ internal static class ShardRepairs
     // Starting two primaries 30 s apart cost 48.
     private const string BringBack = "Before any takeover, bring back each primary that has all its keys, all at the "
         + "same time: repair a cut, wake one that hangs, start one whose files are the newer copy. As soon as there is "
-        + "a majority, replicas that lack keys replace the primaries that are still missing.";
+        + "a majority, replicas that lack keys replace the primaries that are still missing. Check also "
+        + "that CLUSTER NODES on the replica shows no \"fail?\" for a primary that runs. If it does, repair the "
+        + "network first: a takeover behind a cut gives the shard two primaries, and the writes of one are lost.";
 
     private const string RestoreMajority = $"Then start the others. {OnlySnapshot}\nFor that failover, and for a "
         + "primary that is lost for good, run CLUSTER FAILOVER TAKEOVER on a replica on which INFO keyspace shows the "
@@ -167,7 +169,8 @@ internal static class ShardRepairs
         return (saving, starting);
     }
 
-    private static bool DoMostPrimariesRun(LogFacts facts, EndState state) => 2 * state.Absent.Count
+    private static bool DoMostPrimariesRun(LogFacts facts, EndState state) =>
+        2 * StaleReplicas.CountMissingPrimaries(facts, state)
         < facts.Authors.Count(member => ReplicaCauses.IsPrimary(facts, member));
 
     // A replica that had 969 keys was left with the 301 of the snapshot of its primary (Valkey 9.1.0).

@@ -83,6 +83,10 @@ internal static class StaleReplicas
         && FindPrimary(facts, replica, facts.End) is { } primary && state.Absent.All(one => one.Member != replica)
         && state.Absent.Any(one => one.Member == primary && one.Kind == Absence.Down && !HasSuccessor(facts, one));
 
+    /// <summary>Returns the number of the missing nodes that no line shows as replicas.</summary>
+    public static int CountMissingPrimaries(LogFacts facts, EndState state) =>
+        state.Absent.Count(one => FindPrimary(facts, one.Member, facts.End) is null);
+
     /// <summary>Says which missing nodes are a primary and its replica, if no other has taken over.</summary>
     public static IEnumerable<string> DescribeLostShards(LogFacts facts, EndState state) => FindLostShards(facts, state)
         .Select(shard => $"{facts.NameOf(shard.Replica)} was a replica of {facts.NameOf(shard.Primary)}, so the two "
@@ -96,7 +100,8 @@ internal static class StaleReplicas
             && FindPrimary(facts, other, facts.End) == shard.Primary && LastCopies.HasGotKeys(facts, other))
         let name = facts.NameOf(shard.Replica)
         let mayHang = causes.Exists(one => one.Kind == FaultKind.StoppedOrHung && one.Affected.Contains(shard.Replica))
-            || state.Absent.Any(one => one.Member == shard.Replica && one.Kind == Absence.ListedAsFailed)
+            || state.Absent.Any(one => one.Member == shard.Replica
+                && one.Kind is Absence.ListedAsFailed or Absence.Silent)
         let place = mayHang ? $"If {name} only hangs, its memory" : $"The files of {name}"
         select $"{place} may have the only copy of the shard, if the files of {facts.NameOf(shard.Primary)} lack the "
             + $"keys; otherwise those can be newer. It drops its copy if {facts.NameOf(shard.Primary)} is started "
@@ -117,10 +122,10 @@ internal static class StaleReplicas
 
     private static IEnumerable<(int Replica, int Primary)> FindLostShards(LogFacts facts, EndState state) => (
         from replica in state.Absent
-        where replica.Kind is Absence.Down or Absence.Left or Absence.ListedAsFailed
+        where replica.Kind is Absence.Down or Absence.Left or Absence.ListedAsFailed or Absence.Silent
         let followed = FindPrimary(facts, replica.Member, facts.End)
         from primary in state.Absent
-        where primary.Member == followed && primary.Kind is Absence.Down or Absence.Left
+        where primary.Member == followed && primary.Kind is Absence.Down or Absence.Left or Absence.Silent
         where state.MayLackMembers || LostService.HasNoSequel(facts, primary)
         where !HasSuccessor(facts, primary) && ReplicaCauses.IsPrimary(facts, primary.Member)
         select (replica.Member, primary.Member)).Take(MaxTold);

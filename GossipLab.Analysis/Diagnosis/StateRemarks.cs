@@ -212,7 +212,8 @@ internal static class StateRemarks
             && facts.Servers.Count == RaftServers.UsualMinimum
             && !causes.Exists(cause => Consistency.IsEnd(cause) && cause.Affected.Contains(server));
         var isLeader = RaftServers.DescribeMissedLeader(facts, causes, state) is not null;
-        return isOnly && !isLeader && !LacksLeader(facts, absent[0].Member)
+        var isSplit = LoneLeaders.DescribeLasting(facts, causes, state) is not null;
+        return isOnly && !isLeader && !isSplit && !LacksLeader(facts, absent[0].Member)
             ? $"Stop no other server until {facts.NameOf(absent[0].Member)} is back and votes: writes need a majority "
                 + "of the voters." : null;
     }

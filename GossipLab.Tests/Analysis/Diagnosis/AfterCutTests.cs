@@ -140,4 +140,19 @@ public sealed class AfterCutTests
     [Fact]
     public void A_client_has_no_server_until_it_reports_one_also_across_a_restart() => Assert.Contains(
         "found one at 09:53:12", Assert.Single(Of("consul-client-restarts-while-it-has-no-server").Interruptions).Text);
+
+    [Fact]
+    public void After_the_repair_of_one_of_two_cuts_only_those_behind_the_other_miss_a_member() => Assert.Contains(
+        "n4 (noticed at 14:17:55) and n6 (noticed at 14:18:09) are listed as failed by n3 and n5",
+        Of("consul-one-of-two-cuts-is-repaired").State?.Headline);
+
+    // The repair made it the leader of all, without the 5 keys that the others had taken.
+    [Fact]
+    public void A_server_that_was_recovered_behind_a_cut_is_not_simply_to_come_back()
+    {
+        var diagnosis = Of("consul-server-is-recovered-behind-a-cut");
+
+        Assert.DoesNotContain("until n3 is back", diagnosis.State?.Text);
+        Assert.Contains(diagnosis.Rescues, text => text.Contains("stop the side that you give up"));
+    }
 }

@@ -33,11 +33,22 @@ public sealed class LaggingReplicaTests
         Assert.Contains(Of(recording).Cautions, text => text.Contains(words, StringComparison.Ordinal));
 
     // Woken in that state, the replica replaced its healthy primary, and 1,046 of 1,505 keys were left.
+    [Fact]
+    public void A_replica_that_hung_while_its_primary_was_flagged_is_restarted_and_not_woken() => Assert.Contains(
+        "restart n5 instead of waking it",
+        Assert.Single(Of("valkey-primary-is-back-beside-its-frozen-replica").Rescues));
+
+    // In the second, that kill cost all 1,041 keys of the shard.
     [Theory]
     [InlineData("valkey-replica-and-then-its-primary-freeze")]
-    [InlineData("valkey-primary-is-back-beside-its-frozen-replica")]
-    public void A_replica_that_hung_while_its_primary_was_flagged_is_restarted_and_not_woken(string recording) =>
-        Assert.Contains(Of(recording).Rescues, text => text.Contains("do not wake n5: kill it"));
+    [InlineData("valkey-replica-freezes-and-its-primary-is-killed")]
+    public void That_replica_is_not_killed_while_its_primary_may_have_ended(string recording)
+    {
+        var rescues = Of(recording).Rescues;
+
+        Assert.Contains(rescues, text => text.Contains("Do not kill n5", StringComparison.Ordinal));
+        Assert.DoesNotContain(rescues, text => text.Contains("kill it", StringComparison.Ordinal));
+    }
 
     [Fact]
     public void Refused_connections_do_not_rule_out_a_hang_behind_a_firewall() => Assert.Contains(

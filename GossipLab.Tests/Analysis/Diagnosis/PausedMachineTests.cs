@@ -52,6 +52,38 @@ public sealed class PausedMachineTests
         Assert.Single(Of("consul-server-is-paused-just-after-a-cut").Others).Advice);
 
     [Fact]
+    public void Members_that_were_away_themselves_do_not_speak_against_a_verdict() => Assert.Contains(
+        "bring back n3 first",
+        Of("consul-last-voters-are-paused-in-turn").State?.Details);
+
+    [Fact]
+    public void A_verdict_whose_timer_ran_out_during_a_pause_belongs_to_that_pause() => Assert.StartsWith(
+        "n2 stood still for at least 180 seconds",
+        Assert.Single(Of("consul-paused-server-gives-up-another-as-it-wakes").Incidents).Title);
+
+    [Fact]
+    public void Each_of_several_pauses_is_named() => Assert.Equal(
+        4, Of("consul-servers-are-paused-in-turn").Causes.Count(cause => cause.Kind == FaultKind.FrozenProcess));
+
+    [Fact]
+    public void A_pause_within_one_side_of_a_partition_is_named_after_its_end() => Assert.Contains(
+        Of("consul-leader-is-paused-within-its-side").Causes,
+        cause => cause.Title.StartsWith("n3 stood still for at least 36 seconds", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_server_that_is_replaced_under_its_name_may_only_be_paused() => Assert.Contains(
+        "Make sure that the process at 10.61.0.11 has ended",
+        Of("consul-paused-server-is-replaced-under-its-name").Causes
+            .Single(cause => cause.Kind == FaultKind.NameConflict).Advice);
+
+    // The winner had 2 of 3 votes, both of servers with their data.
+    [Theory]
+    [InlineData("consul-removed-server-returns-empty-beside-a-frozen-leader")]
+    [InlineData("consul-removed-server-returns-empty-and-gets-a-vote")]
+    public void A_server_that_was_removed_during_its_pause_elects_nobody_when_it_returns_empty(string recording) =>
+        Assert.Empty(Of(recording).DataWarnings);
+
+    [Fact]
     public void Two_machines_that_are_paused_together_are_no_partition()
     {
         var diagnosis = Of("consul-two-servers-are-paused-for-minutes");

@@ -1,0 +1,32 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// Redis 8.8.0 on three machines, of which two fail. The first has n1 and n4. The second has n2, and n5, the replica of
+/// n1.
+/// </summary>
+public sealed class TwoMachineFailureTests
+{
+    // In both, a start of n1 before the return of n5 cost all 1,041 keys of their shard.
+    [Theory]
+    [InlineData("redis-one-machine-is-paused-and-another-dies", "If n5 only hangs, its memory may have the only copy")]
+    [InlineData("redis-machine-dies-long-after-a-cut", "do not start it until n5 has taken over")]
+    public void A_replica_that_is_away_can_have_the_only_copy(string recording, string words) =>
+        Assert.Contains(Of(recording).Rescues, text => text.Contains(words, StringComparison.Ordinal));
+
+    [Fact]
+    public void One_primary_and_a_replica_do_not_explain_a_lost_majority() => Assert.Contains(
+        Of("redis-one-machine-dies-and-another-is-cut-off").Notes,
+        text => text.EndsWith("that are known to be missing do not explain that.", StringComparison.Ordinal));
+
+    // A takeover behind that cut cost the 108 keys that the restarted n1 took meanwhile.
+    [Fact]
+    public void A_takeover_needs_a_replica_that_reaches_the_running_primaries()
+    {
+        var steps = Assert.Single(Of("redis-one-machine-dies-and-another-is-cut-off").Causes).Steps;
+
+        var untilTakeover = steps.TakeWhile(step => !step.Contains("TAKEOVER", StringComparison.Ordinal));
+        Assert.Contains(untilTakeover, step => step.Contains("repair the network first", StringComparison.Ordinal));
+    }
+}
