@@ -239,8 +239,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         else if (lone.Count < refusing.Length && absent.TrueForAll(one => one.Kind == Absence.Silent)
             && causes.All(cause => cause.Period.Until is not null))
         {
+            var who = LastEvidence.HasRefusingAddress(facts, absent) ? "Silent nodes" : "All nodes";
             remarks.Add(ReplicaCauses.DescribeRefused(facts)
-                ?? "All nodes may also run: check the network between the primaries, and the cluster bus port.");
+                ?? $"{who} may also run: check the network between the primaries, and the cluster bus port.");
         }
 
         return remarks;

@@ -89,6 +89,24 @@ internal static class LastCopies
         }
     }
 
+    /// <summary>Returns one warning for all primaries that are silent, and that nobody could flag or replace.</summary>
+    /// <remarks>A machine without power refuses nothing. Its start cost all keys of a shard in five runs.</remarks>
+    public static IEnumerable<string> DescribeSilent(LogFacts facts, EndState state)
+    {
+        int[] primaries =
+        [
+            .. state.Absent.Where(one => one.Kind == Absence.Silent && !StaleReplicas.HasSuccessor(facts, one))
+                .Select(one => one.Member).Where(member => ReplicaCauses.IsPrimary(facts, member)).Order(),
+        ];
+        if (primaries.Length > 0)
+        {
+            yield return $"{facts.NamesOf(primaries)} may have ended. A primary that is started without its keys "
+                + "empties its replica, whose memory can have the only copy. Before you start one, copy the data files "
+                + "of its shard. Then wake its replica if that hangs, run SAVE there, and keep that file too. "
+                + ShardRepairs.OnlySnapshot;
+        }
+    }
+
     /// <summary>Returns whether no line shows that a node has got keys since its start.</summary>
     public static bool HasStartedEmpty(LogFacts facts, int member) =>
         FindOriginOfKeys(facts, member) is { Kind: LogEventKind.Started } start

@@ -157,6 +157,8 @@ internal static class LastingFailures
                 + "so correct that first, also in a keyring file in its data folder, and then restart it.",
             { } own when UnjoinedMembers.FindJoinOfItself(facts, own) is not null =>
                 " If they do, tell it to join another member, or restart it.",
+            null when facts.Servers.Contains(member) && RaftPort.During(facts, outage).Any() =>
+                " If it has ended, start it with its data: writes need a majority of the servers.",
             _ => "",
         };
         return new LikelyCause(FaultKind.Unknown, [member])

@@ -76,6 +76,17 @@ internal static class MovedMembers
             };
         }
 
+        if (FindAcceptance(facts, move) is { } join && cause.To - join.At > MaxSilence)
+        {
+            return cause with
+            {
+                Title = $"{name} started at the new address {move.NewHost} at {facts.TimeOf(move.Start.At)}, and was "
+                    + $"accepted at {facts.TimeOf(join.At)}. Two addresses have claimed its name after that.",
+                Advice = $"Keep the agent at {move.NewHost} running: the others list it.",
+                Period = cause.Period with { LastSeen = cause.To },
+            };
+        }
+
         var last = facts.Log.Members[member].Last.GetValueOrDefault();
         return facts.End - last <= MaxSilence || facts.End - cause.To <= MaxSilence ? cause : cause with
         {
@@ -189,6 +200,16 @@ internal static class MovedMembers
             && facts.By(lister).LastOf(found => OwnLines.IsStartOrStop(found)
                 || (found.Subject == member && IsListing(found))) is { } last
             && last.Subject == member && IsOfOldAddress(facts, last) && (last.IsFailure || last.IsReconnect);
+    }
+
+    // The first join at the new address, if every other log ends with one.
+    private static LogEvent? FindAcceptance(LogFacts facts, MemberMove move)
+    {
+        var listings = facts.About(move.Member).Where(found => IsListing(found) && found.Author != move.Member);
+        var latest = listings.Reverse().DistinctBy(found => found.Author).ToList();
+        var isAccepted = latest.Count > 1 && latest.TrueForAll(found =>
+            found is { Kind: LogEventKind.Joined, Address: >= 0 } && HostOf(facts, found) == move.NewHost);
+        return isAccepted ? latest[^1] : null;
     }
 
     private static bool IsListing(LogEvent found) => found is { IsAnnouncement: true, IsSecondPool: false };

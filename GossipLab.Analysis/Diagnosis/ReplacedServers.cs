@@ -62,14 +62,20 @@ internal static class ReplacedServers
 
     /// <summary>Returns the absences, with those of such servers as what they are.</summary>
     public static List<AbsentMember> Mark(LogFacts facts, List<AbsentMember> absent) => absent.ConvertAll(one =>
-        facts.Replacements.Find(replacement => replacement.Server == one.Member) is { } found
-            ? new AbsentMember(one.Member, Absence.Retired, new(found.At, TimeBasis.Exact)) : one);
+        (facts.Replacements.Find(replacement => replacement.Server == one.Member)?.At ?? FindTakeover(facts, one))
+            is { } at ? new AbsentMember(one.Member, Absence.Retired, new(at, TimeBasis.Exact)) : one);
+
+    // A new machine can have got the name of a server that was removed.
+    private static TimeSpan? FindTakeover(LogFacts facts, AbsentMember absent) =>
+        absent.Kind == Absence.Removed && facts.AllServers.Contains(absent.Member)
+            ? Namesakes.Of(facts.Log, absent.Member)?.TookOver : null;
 
     /// <summary>Ends an incident with the replacement of all its members.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause incident)
     {
         var own = facts.Replacements.FindAll(one => incident.Members.Contains(one.Server));
-        if (incident.Period.Until is not null || own.Count == 0 || own.Count < incident.Members.Count)
+        if (incident.Period.Until is not null || own.Count == 0 || own.Count < incident.Members.Count
+            || incident.Kind == FaultKind.NameConflict)
         {
             return incident;
         }
@@ -77,7 +83,8 @@ internal static class ReplacedServers
         var successors = facts.NamesOf(own.ConvertAll(one => one.Successor));
         var pruning = string.Concat(own.Select(one => RenamedAgents.AdvisePruning(facts, one)));
         var hasGrownFirst = own.TrueForAll(one => facts.Log.Side.Of(LogEventKind.VoterAdded)
-            .Any(added => added.Subject == one.Successor && added.At < incident.Period.From));
+            .Any(added => added.Subject == one.Successor && added.At < incident.Period.From
+                && !facts.OutagesOf(one.Server).Any(outage => outage.IsOpen && outage.From < added.At)));
         var growth = !hasGrownFirst ? "" : $" But {successors} had a vote before: if the cluster was meant to grow, "
             + $"start {facts.NamesOf(incident.Members)} again.";
         return incident with
@@ -129,7 +136,7 @@ internal static class ReplacedServers
     {
         var old = leave.Subject;
         var hasCrashed = facts.Log.Members[old].HasLog && OwnLines.FindFinalShutdown(facts, old) is null;
-        var failure = facts.OutagesOf(old).LastOrDefault(one => one is { IsOpen: true, First.IsSecondPool: false });
+        var failure = facts.OutagesOf(old).FirstOrDefault(one => one is { IsOpen: true, First.IsSecondPool: false });
         var arrival = facts.About(added.Subject).FirstOrDefault(added).At;
         var isPeer = LogCoverage.JoinsAfter(facts, old, arrival - Forming);
         return added.Subject != old && added.At > leave.At - MaxLead && !isPeer
@@ -142,7 +149,10 @@ internal static class ReplacedServers
         var leave = facts.About(server).LatestFirst().Where(found => !found.IsSecondPool)
             .TakeWhile(found => found.Kind is not (LogEventKind.Joined or LogEventKind.Started))
             .LastOf(found => found.Kind == LogEventKind.Left);
-        return facts.Log.Members[server].Last > leave?.At + 3 * Moment ? null : leave;
+
+        // One that is cut off runs on, and writes every few seconds until it is stopped.
+        var last = facts.Log.Members[server].Last;
+        return last > leave?.At + 3 * Moment && facts.End - last <= 2 * Moment ? null : leave;
     }
 
     // The leader that added a server can be the one that was replaced, and whose log is gone.

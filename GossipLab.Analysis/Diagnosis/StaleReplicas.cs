@@ -98,10 +98,10 @@ internal static class StaleReplicas
         from shard in FindLostShards(facts, state)
         where !facts.Authors.Any(other => HasUnreplacedPrimary(facts, state, other)
             && FindPrimary(facts, other, facts.End) == shard.Primary && LastCopies.HasGotKeys(facts, other))
+        where !LastCopies.HasStartedEmpty(facts, shard.Replica)
         let name = facts.NameOf(shard.Replica)
         let mayHang = causes.Exists(one => one.Kind == FaultKind.StoppedOrHung && one.Affected.Contains(shard.Replica))
-            || state.Absent.Any(one => one.Member == shard.Replica
-                && one.Kind is Absence.ListedAsFailed or Absence.Silent)
+            || state.Absent.Any(one => one.Member == shard.Replica && one.Kind == Absence.ListedAsFailed)
         let place = mayHang ? $"If {name} only hangs, its memory" : $"The files of {name}"
         select $"{place} may have the only copy of the shard, if the files of {facts.NameOf(shard.Primary)} lack the "
             + $"keys; otherwise those can be newer. It drops its copy if {facts.NameOf(shard.Primary)} is started "
@@ -122,10 +122,10 @@ internal static class StaleReplicas
 
     private static IEnumerable<(int Replica, int Primary)> FindLostShards(LogFacts facts, EndState state) => (
         from replica in state.Absent
-        where replica.Kind is Absence.Down or Absence.Left or Absence.ListedAsFailed or Absence.Silent
+        where replica.Kind is Absence.Down or Absence.Left or Absence.ListedAsFailed
         let followed = FindPrimary(facts, replica.Member, facts.End)
         from primary in state.Absent
-        where primary.Member == followed && primary.Kind is Absence.Down or Absence.Left or Absence.Silent
+        where primary.Member == followed && primary.Kind is Absence.Down or Absence.Left
         where state.MayLackMembers || LostService.HasNoSequel(facts, primary)
         where !HasSuccessor(facts, primary) && ReplicaCauses.IsPrimary(facts, primary.Member)
         select (replica.Member, primary.Member)).Take(MaxTold);

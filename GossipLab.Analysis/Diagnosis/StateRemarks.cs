@@ -81,7 +81,7 @@ internal static class StateRemarks
         .. Rescues(NewerSnapshots.Describe(facts, state)),
         .. Rescues(LastCopies.Describe(facts, causes, state)),
         .. Rescues(AbsentReplicas.DescribeOrder(facts, causes, state)),
-        .. AbsentReplicas.DescribeOldReport(facts, causes, state)
+        .. AbsentReplicas.DescribeOldReport(facts, causes, state).Concat(LastCopies.DescribeSilent(facts, state))
             .Select(text => new Caution(text, HasRescue: true) { IsOfOneRepair = true }),
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
         .. Rescues(Succession.Find(facts, state).Select(one => one.Describe(facts, state))),

@@ -58,7 +58,25 @@ internal static class TakeoverSplits
                 + "behind a cut, both take writes, and one drops its keys when they meet. Before you repair the "
                 + "network, run SAVE on both, and copy their files.") { HasRescue = true };
         }
+
+        foreach (var warning in FindTakeovers(facts, facts.Log.Events).SelectMany(won => DescribeReturn(facts, won)))
+        {
+            yield return warning;
+        }
     }
+
+    // A primary that is started on the larger side has not heard of the takeover. It lost 108 and 69 keys that way.
+    // One on the smaller side refuses commands in the end, and ReplacedPrimaries tells of it.
+    private static IEnumerable<DataWarning> DescribeReturn(LogFacts facts, LogEvent won) =>
+        from primary in StaleReplicas.FindReplaced(facts, won) is { } replaced ? new[] { replaced } : []
+        let start = facts.Next(primary, LogEventKind.Started, won.At)?.At ?? TimeSpan.MaxValue
+        let served = facts.Next(primary, LogEventKind.Available, start)?.At ?? TimeSpan.MaxValue
+        let yielded = facts.Next(primary, LogEventKind.Following, won.At)?.At ?? TimeSpan.Zero
+        where served < yielded - Moment
+            && !facts.By(primary, served, yielded).Any(found => found.Kind == LogEventKind.LostMajority)
+        select new DataWarning(yielded, $"Data may be lost: {facts.NameOf(primary)} served as a primary "
+            + $"{facts.Between(served, yielded)}, although {facts.AuthorOf(won)} had taken over at "
+            + $"{facts.TimeOf(won.At)}. It drops the writes of that time when it copies its new primary.");
 
     // Flags stay for a while after the former primary has become a replica.
     private static bool HasYielded(LogFacts facts, LogEvent won) =>

@@ -155,4 +155,15 @@ public sealed class AfterCutTests
         Assert.DoesNotContain("until n3 is back", diagnosis.State?.Text);
         Assert.Contains(diagnosis.Rescues, text => text.Contains("stop the side that you give up"));
     }
+
+    [Fact]
+    public void A_server_that_was_replaced_and_then_stopped_behind_a_cut_need_not_be_started() => Assert.Equal(
+        "A server that was replaced need not be started again.",
+        Of("consul-cut-off-server-is-replaced-and-killed").Causes
+            .Single(cause => cause.Kind == FaultKind.StoppedProcess).Advice);
+
+    [Fact]
+    public void A_server_that_refuses_connections_beside_a_cut_is_to_be_started() => Assert.Contains(
+        "If it has ended, start it with its data",
+        Assert.Single(Of("consul-server-is-killed-seconds-after-a-rack-is-cut-off").Others).Advice);
 }

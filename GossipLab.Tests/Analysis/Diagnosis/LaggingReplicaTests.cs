@@ -63,6 +63,11 @@ public sealed class LaggingReplicaTests
         text => Assert.StartsWith("If n5 only hangs, it can take over as it wakes up", text));
 
     [Fact]
+    public void An_empty_replica_has_no_copy_after_its_shutdown_either() => Assert.DoesNotContain(
+        Of("redis-empty-replica-is-stopped-beside-its-frozen-primary").Cautions,
+        text => text.Contains("may have the only copy", StringComparison.Ordinal));
+
+    [Fact]
     public void No_failover_is_advised_once_that_order_has_brought_the_primary_back() => Assert.Equal(
         IncidentStatus.Over,
         Of("redis-primary-is-woken-after-its-replica-is-stopped").Causes

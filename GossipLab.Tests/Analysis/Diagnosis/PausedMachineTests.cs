@@ -76,6 +76,20 @@ public sealed class PausedMachineTests
         Of("consul-paused-server-is-replaced-under-its-name").Causes
             .Single(cause => cause.Kind == FaultKind.NameConflict).Advice);
 
+    [Fact]
+    public void A_paused_server_whose_name_a_new_machine_has_got_is_not_missing()
+    {
+        var diagnosis = Of("consul-paused-server-wakes-up-after-its-replacement");
+
+        Assert.Contains("n1 was replaced by a new server", diagnosis.State?.Headline);
+        Assert.StartsWith("Keep the agent of the log n6 running", Assert.Single(diagnosis.Incidents).Advice);
+    }
+
+    [Fact]
+    public void Without_the_log_of_that_server_its_replacement_is_not_said_to_be_refused() => Assert.Contains(
+        OfOnly("consul-paused-server-wakes-up-after-its-replacement", "n2", "n3", "n4", "n5", "n6").Causes,
+        cause => cause.Title.Contains("and was accepted at 14:42:29", StringComparison.Ordinal));
+
     // The winner had 2 of 3 votes, both of servers with their data.
     [Theory]
     [InlineData("consul-removed-server-returns-empty-beside-a-frozen-leader")]

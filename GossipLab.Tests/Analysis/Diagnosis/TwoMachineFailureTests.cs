@@ -8,17 +8,24 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 /// </summary>
 public sealed class TwoMachineFailureTests
 {
-    // In both, a start of n1 before the return of n5 cost all 1,041 keys of their shard.
+    // In each, a start of n1 cost all keys of its shard. In the second, n5 runs on the third machine.
     [Theory]
-    [InlineData("redis-one-machine-is-paused-and-another-dies", "If n5 only hangs, its memory may have the only copy")]
+    [InlineData("redis-one-machine-is-paused-and-another-dies", "n1 and n2 may have ended. A primary that is started")]
+    [InlineData("redis-two-machines-lose-power", "n1 and n2 may have ended. A primary that is started")]
+    [InlineData("redis-majority-is-back-without-a-shard", "n1 and n2 may have ended. A primary that is started")]
     [InlineData("redis-machine-dies-long-after-a-cut", "do not start it until n5 has taken over")]
-    public void A_replica_that_is_away_can_have_the_only_copy(string recording, string words) =>
+    public void The_replica_of_a_primary_that_may_have_ended_can_have_the_only_copy(string recording, string words) =>
         Assert.Contains(Of(recording).Rescues, text => text.Contains(words, StringComparison.Ordinal));
 
     [Fact]
     public void One_primary_and_a_replica_do_not_explain_a_lost_majority() => Assert.Contains(
         Of("redis-one-machine-dies-and-another-is-cut-off").Notes,
         text => text.EndsWith("that are known to be missing do not explain that.", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_primary_that_serves_across_a_cut_from_its_successor_loses_those_writes() => Assert.Contains(
+        Of("redis-primary-restarts-across-a-cut-from-its-successor").DataWarnings,
+        text => text.Contains("n1 served as a primary between 14:18:10 and 14:18:53", StringComparison.Ordinal));
 
     // A takeover behind that cut cost the 108 keys that the restarted n1 took meanwhile.
     [Fact]
