@@ -78,7 +78,10 @@ internal static class DestructiveRepairs
                 && facts.By(member).LastOf(MajorityLosses.IsRefusal)?.Kind == LogEventKind.LostMajority)
                 .Union(withoutReplica).Order(),
         ];
-        var isTold = diagnosis.Incidents.Where(IsOpen).Any(HasOwnRescue);
+
+        // The rescue in the advice on missing nodes is not about a primary that runs behind a cut.
+        var isTold = diagnosis.Incidents.Where(IsOpen).Any(HasOwnRescue)
+            && !(diagnosis.State is { } state && StalledReplications.HasTimeouts(facts, state));
         if (primaries.Length == 0 || isTold)
         {
             return null;

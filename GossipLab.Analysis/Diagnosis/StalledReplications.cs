@@ -36,6 +36,9 @@ internal static class StalledReplications
                 + $"{facts.TimeOf(loss.At)} after a timeout, and no known line shows that it replicates again. If "
                 + $"that primary runs, check the network between the two.{DescribeSilence(facts, loss)}");
 
+    /// <summary>Returns whether a replica that runs has a lasting timeout, so that its primary can be ahead.</summary>
+    public static bool HasTimeouts(LogFacts facts, EndState state) => FindTimeouts(facts, state).Any();
+
     /// <summary>Returns a further sentence on when a connection that timed out had failed; otherwise empty.</summary>
     public static string DescribeSilence(LogFacts facts, LogEvent loss) => !IsDropped(facts.Log, loss) ? ""
         : " It had got nothing for repl-timeout before: with the default, since about "

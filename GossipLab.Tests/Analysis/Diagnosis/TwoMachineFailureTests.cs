@@ -27,6 +27,12 @@ public sealed class TwoMachineFailureTests
         Of("redis-primary-restarts-across-a-cut-from-its-successor").DataWarnings,
         text => text.Contains("n1 served as a primary between 14:18:10 and 14:18:53", StringComparison.Ordinal));
 
+    // On six machines. The repair in a random order cost 57 keys.
+    [Fact]
+    public void A_primary_whose_replica_has_timed_out_is_saved_although_other_nodes_are_missing() => Assert.StartsWith(
+        "Before you repair the network, copy the data files of n2",
+        Assert.Single(Of("redis-tails-of-a-cut-beside-two-frozen-nodes").Rescues));
+
     // A takeover behind that cut cost the 108 keys that the restarted n1 took meanwhile.
     [Fact]
     public void A_takeover_needs_a_replica_that_reaches_the_running_primaries()
