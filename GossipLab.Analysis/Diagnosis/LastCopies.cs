@@ -90,7 +90,7 @@ internal static class LastCopies
     }
 
     /// <summary>Returns one warning for all primaries that are silent, and that nobody could flag or replace.</summary>
-    /// <remarks>A machine without power refuses nothing. Its start cost all keys of a shard in five runs.</remarks>
+    /// <remarks>No refusal shows their end. The start of such a primary emptied a shard in five runs.</remarks>
     public static IEnumerable<string> DescribeSilent(LogFacts facts, EndState state)
     {
         int[] primaries =

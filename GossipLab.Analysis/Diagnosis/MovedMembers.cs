@@ -56,7 +56,7 @@ internal static class MovedMembers
             || facts.By(move.Member, TimeSpan.MinValue, outage.To).LastOf(OwnLines.IsStartOrStop)?.Kind
                 == LogEventKind.Stopped;
         var step = $"Make sure that the process at {move.OldHost} has ended: no known line shows that. If it only "
-            + "hangs or its machine is paused, it takes its name back when it wakes up.";
+            + "hangs or its machine is paused, it can claim its name again when it wakes up.";
         return isEndShown ? cause : cause with { Advice = AdviceSteps.Join(cause.Advice, step) };
     }
 
