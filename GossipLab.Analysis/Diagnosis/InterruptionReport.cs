@@ -73,6 +73,7 @@ internal sealed record InterruptionReport(LogEvent First, TimeSpan Last, TimeSpa
             .ThenByDescending(same => (Summarize(same).IsOngoing, EndOf(same) - same[0].First.At)).Take(MaxListed);
 
     /// <summary>Returns whether it tells anything. A process that has ended reports no end.</summary>
-    public bool IsTelling(EndState state) => Until is not null
-        || !state.Absent.Any(one => one.Member == First.Author && one.Kind is Absence.Down or Absence.Left);
+    public bool IsTelling(LogFacts facts, EndState state) => Until is not null
+        || !state.Absent.Where(one => one.Member == First.Author).Any(one => one.Kind is Absence.Down or Absence.Left
+            || (one.Kind == Absence.Retired && !ReplacedServers.WritesOn(facts, one.Member)));
 }

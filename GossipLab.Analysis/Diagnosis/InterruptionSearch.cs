@@ -63,7 +63,7 @@ internal static class InterruptionSearch
             .Concat(leaderless.Concat(ownViews).Select(gap => LateElections.WithDoubt(facts, gap)))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
 
-        bool IsTelling(InterruptionReport gap) => gap.IsTelling(state);
+        bool IsTelling(InterruptionReport gap) => gap.IsTelling(facts, state);
 
         // A member that is missed, and that has not repeated its report, may have ended. A filter drops elections.
         // A client without a server knows no member that it could probe, so it writes only about every 30 s.

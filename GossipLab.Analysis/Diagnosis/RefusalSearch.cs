@@ -25,7 +25,7 @@ internal static class RefusalSearch
     {
         var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member))
             .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
-        var outages = Longest(facts, Join(facts, Group(refusals.Where(one => one.IsTelling(state)), IsSame)));
+        var outages = Longest(facts, Join(facts, Group(refusals.Where(one => one.IsTelling(facts, state)), IsSame)));
         var described = outages.Select(same => Summarize(same) with
         {
             Text = DescribeRefusal(facts, same, silent),

@@ -56,6 +56,9 @@ internal static class ReplacedServers
         return replacements;
     }
 
+    /// <summary>Returns whether a removed server still runs. Without a leader, it writes every few seconds.</summary>
+    public static bool WritesOn(LogFacts facts, int server) => facts.End - facts.Log.Members[server].Last <= 2 * Moment;
+
     /// <summary>Returns the servers that had not been replaced by a time.</summary>
     public static IEnumerable<int> ServersAt(LogFacts facts, TimeSpan time) =>
         facts.AllServers.Except(facts.Replacements.Where(one => one.At <= time).Select(one => one.Server));
@@ -149,10 +152,7 @@ internal static class ReplacedServers
         var leave = facts.About(server).LatestFirst().Where(found => !found.IsSecondPool)
             .TakeWhile(found => found.Kind is not (LogEventKind.Joined or LogEventKind.Started))
             .LastOf(found => found.Kind == LogEventKind.Left);
-
-        // One that is cut off runs on, and writes every few seconds until it is stopped.
-        var last = facts.Log.Members[server].Last;
-        return last > leave?.At + 3 * Moment && facts.End - last <= 2 * Moment ? null : leave;
+        return facts.Log.Members[server].Last > leave?.At + 3 * Moment && WritesOn(facts, server) ? null : leave;
     }
 
     // The leader that added a server can be the one that was replaced, and whose log is gone.

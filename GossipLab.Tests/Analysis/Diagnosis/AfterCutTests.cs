@@ -166,4 +166,10 @@ public sealed class AfterCutTests
     public void A_server_that_refuses_connections_beside_a_cut_is_to_be_started() => Assert.Contains(
         "If it has ended, start it with its data",
         Assert.Single(Of("consul-server-is-killed-seconds-after-a-rack-is-cut-off").Others).Advice);
+
+    [Theory]
+    [InlineData("consul-cut-off-server-is-replaced-and-killed")]
+    [InlineData("consul-paused-server-wakes-up-after-its-replacement")]
+    public void A_server_that_was_replaced_and_has_ended_no_longer_misses_a_leader(string recording) =>
+        Assert.DoesNotContain(Of(recording).Interruptions, effect => effect.IsOngoing);
 }
