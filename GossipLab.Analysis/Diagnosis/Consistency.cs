@@ -77,8 +77,9 @@ internal static class Consistency
         var refusals = refusing.ConvertAll(member => facts.By(member).Last(MajorityLosses.IsRefusal));
         var mayLackSlots = refusals.Exists(refusal => refusal.Kind == LogEventKind.Unavailable
             || facts.Next(refusal.Author, LogEventKind.Synchronized, refusal.At) is not null);
-        if (mayLackSlots ? state.Absent.Count > 0
-            : StaleReplicas.CountMissingPrimaries(facts, state) >= MinMissingOfMajority)
+        var explainsSlots = mayLackSlots && state.Absent.Count > 0;
+        var explainsMajority = StaleReplicas.CountMissingPrimaries(facts, state) >= MinMissingOfMajority;
+        if (explainsSlots || explainsMajority)
         {
             return null;
         }

@@ -68,8 +68,7 @@ internal sealed record LaggingReplicas(int? Primary, int[] Replicas, int[] Runni
     }
 
     private static bool MayRunUnreplaced(LogFacts facts, EndState state, int primary) =>
-        !facts.ReportedEnds.Exists(end => end.IsFinal && end.Member == primary)
-        && state.Absent.Any(one => one.Member == primary
+        !ReportedExits.IsDown(facts, primary) && state.Absent.Any(one => one.Member == primary
             && one.Kind is Absence.Down or Absence.Unreached or Absence.ListedAsFailed or Absence.Silent
                 or Absence.Suspected
             && !StaleReplicas.HasSuccessor(facts, one));

@@ -23,8 +23,8 @@ internal static class Reservations
         if (cause is { Kind: FaultKind.StoppedProcess, IsStated: true, Against: [], Affected: [_, ..] affected }
             && affected.All(member => HasEndedUnreported(facts, member, cause.Period.From)))
         {
-            yield return "Only closed or refused connections show that. After a firewall or a command has ended them, "
-                + "a process that hangs leaves the same lines: look whether it still exists.";
+            yield return "Only closed or refused connections show that. If a firewall or CLIENT KILL caused them, the "
+                + "process may only hang: look whether it still exists.";
         }
     }
 

@@ -27,6 +27,10 @@ public sealed class TwoMachineFailureTests
         Of("redis-primary-restarts-across-a-cut-from-its-successor").DataWarnings,
         text => text.Contains("n1 served as a primary between 14:18:10 and 14:18:53", StringComparison.Ordinal));
 
+    [Fact]
+    public void Not_all_nodes_may_run_if_one_has_refused_connections() => Assert.Contains(
+        "Silent nodes may also run", Of("redis-machine-dies-before-another-is-paused").State?.Text);
+
     // On six machines. The repair in a random order cost 57 keys.
     [Fact]
     public void A_primary_whose_replica_has_timed_out_is_saved_although_other_nodes_are_missing() => Assert.StartsWith(
